@@ -72,7 +72,7 @@ pub struct Snapshot<'a> {
     index: ProfileIndex<'a>,
     parents: OnceLock<ParentIndex<'a>>,
     ties: OnceLock<ProfileAmbiguities<'a>>,
-    referred: OnceLock<ShootProfiles<'a>>,
+    shoot_profiles: OnceLock<ShootProfiles<'a>>,
     /// Effective profiles, by the ID of their object.
     effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
@@ -101,7 +101,7 @@ impl<'a> Snapshot<'a> {
             objects,
             parents: OnceLock::new(),
             ties: OnceLock::new(),
-            referred: OnceLock::new(),
+            shoot_profiles: OnceLock::new(),
             effective: profiles
                 .map(|profile| (profile.object_id(), OnceLock::new()))
                 .collect(),
@@ -134,12 +134,13 @@ impl<'a> Snapshot<'a> {
     /// The references that match several different profiles.
     pub fn ties(&self) -> &ProfileAmbiguities<'a> {
         self.ties
-            .get_or_init(|| ProfileAmbiguities::among(&self.objects, &self.index))
+            .get_or_init(|| ProfileAmbiguities::from_index(&self.objects, &self.index))
     }
 
     /// The effective profiles of the Shoots in the input.
     pub fn referred(&self) -> &ShootProfiles<'a> {
-        self.referred.get_or_init(|| self.referred_including(&[]))
+        self.shoot_profiles
+            .get_or_init(|| self.referred_including(&[]))
     }
 
     /// The effective profiles of the Shoots in the input and of the `stored` Shoots they replace.

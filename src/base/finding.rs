@@ -8,7 +8,7 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::model::object::{listed, qualified_name};
+use crate::base::model::object::{list_item_path, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources, Span};
 
@@ -190,7 +190,8 @@ pub struct FindingCause {
 }
 
 /// The message suffix for errors that the API server reports only once earlier errors are fixed.
-const AFTERWARDS: &str = " (the API server reports this only after the other errors are fixed)";
+const DEFERRED_SUFFIX: &str =
+    " (the API server reports this only after the other errors are fixed)";
 
 /// A problem or observation about a manifest.
 #[derive(Clone, Debug, PartialEq)]
@@ -301,8 +302,8 @@ impl Finding {
     }
 
     /// Like [`Self::lead`], but without the position of the object in a List.
-    pub(crate) fn relative_lead(&self) -> String {
-        match self.field.below(&listed(&self.field)) {
+    pub(crate) fn relative_prefix(&self) -> String {
+        match self.field.below(&list_item_path(&self.field)) {
             Some(steps) if self.subject.name.is_some() && steps.is_empty() => String::new(),
             Some(steps) if self.subject.name.is_some() => format!("{}: ", FieldPath::of(steps)),
             _ => self.lead(),
@@ -312,16 +313,16 @@ impl Finding {
     /// Whether the object is in an export or a List, where its name says more than its location.
     pub(crate) fn is_in_export(&self, sources: &Sources) -> bool {
         self.subject.name.is_some()
-            && (!listed(&self.field).is_root() || sources.get(self.place.file).is_stored())
+            && (!list_item_path(&self.field).is_root() || sources.get(self.place.file).is_stored())
     }
 
     /// Like [`Self::lead`], but names an object in an export or a List.
-    pub(crate) fn named_lead(&self, sources: &Sources) -> String {
+    pub(crate) fn named_prefix(&self, sources: &Sources) -> String {
         if !self.is_in_export(sources) {
             return self.lead();
         }
         let (kind, name) = (self.subject.kind(), self.subject.qualified());
-        format!("{kind} {name}: {}", self.relative_lead())
+        format!("{kind} {name}: {}", self.relative_prefix())
     }
 
     /// The message, with a suffix if [`Finding::afterwards`] is set.
@@ -339,7 +340,7 @@ impl Finding {
     #[must_use]
     pub fn marked<'m>(&self, message: Cow<'m, str>) -> Cow<'m, str> {
         if self.afterwards {
-            message + AFTERWARDS
+            message + DEFERRED_SUFFIX
         } else {
             message
         }

@@ -6,12 +6,12 @@ use crate::base::source::is_invisible_or_control;
 
 /// Escapes unsafe characters, keeping line breaks and tabs.
 pub(crate) fn escape_text(text: &str) -> Cow<'_, str> {
-    escaped(text, is_invisible_or_control)
+    escape_matching(text, is_invisible_or_control)
 }
 
 /// Escapes unsafe characters, including line breaks and tabs.
 pub(crate) fn escape_line(text: &str) -> Cow<'_, str> {
-    escaped(text, |character| {
+    escape_matching(text, |character| {
         matches!(character, '\n' | '\t') || is_invisible_or_control(character)
     })
 }
@@ -36,7 +36,7 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
     }
 }
 
-fn escaped(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
+fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
     if !text.contains(&needs_escape) {
         return Cow::Borrowed(text);
     }

@@ -25,7 +25,7 @@ pub(super) fn configured_path(
 }
 
 /// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
-pub(super) fn load(
+pub(super) fn load_baseline(
     path: &Path,
     inputs: &[InputFile],
     limit: u64,
@@ -74,7 +74,7 @@ pub(super) fn load(
 }
 
 /// Writes a baseline that suppresses `findings`.
-pub(super) fn save(
+pub(super) fn save_baseline(
     path: &Path,
     findings: &[Finding],
     inputs: &[InputFile],

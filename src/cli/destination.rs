@@ -129,7 +129,7 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
 pub(super) fn find_checkout(cwd: &Path) -> Option<Checkout> {
     let root = find_checkout_root(cwd)?;
     Some(Checkout::new(
-        &inputs::name(root),
-        &inputs::name(cwd.strip_prefix(root).ok()?),
+        &inputs::format_path(root),
+        &inputs::format_path(cwd.strip_prefix(root).ok()?),
     ))
 }

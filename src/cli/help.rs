@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use clap::{Arg, Command};
 
-use crate::output::wrap::width;
+use crate::output::wrap::display_width;
 
 /// Longer lines are hard to read.
 pub(super) const MAX_WIDTH: usize = 100;
@@ -44,7 +44,16 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
          {commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
-        |command| wrap_footer(if short { shorten(command) } else { command }, columns),
+        |command| {
+            wrap_footer(
+                if short {
+                    shorten_help(command)
+                } else {
+                    command
+                },
+                columns,
+            )
+        },
     )
 }
 
@@ -85,7 +94,7 @@ fn list_commands(cli: &Command, columns: usize) -> String {
 }
 
 /// Reduces the help to one line per option and the first few examples.
-fn shorten(command: Command) -> Command {
+fn shorten_help(command: Command) -> Command {
     let footer = command
         .get_after_help()
         .map(ToString::to_string)
@@ -142,7 +151,7 @@ fn wrap_footer(command: Command, columns: usize) -> Command {
 
 /// Wraps long examples with shell line continuations, so that they can still be copied.
 fn wrap_examples(text: &str, columns: usize) -> Cow<'_, str> {
-    let is_wide = |line: &str| line.starts_with(INDENTS[0]) && width(line) > columns;
+    let is_wide = |line: &str| line.starts_with(INDENTS[0]) && display_width(line) > columns;
     if !text.lines().any(is_wide) {
         return Cow::Borrowed(text);
     }
@@ -158,7 +167,7 @@ fn wrap_examples(text: &str, columns: usize) -> Cow<'_, str> {
                 Some((term, right)) if !term.contains(' ') => {
                     let text = right.trim_start();
                     let lead = &line[..line.len() - text.len()];
-                    let hanging = " ".repeat(width(lead));
+                    let hanging = " ".repeat(display_width(lead));
                     let end = if term.parse::<u8>().is_ok() {
                         ""
                     } else {
@@ -188,7 +197,7 @@ fn wrap_line(text: &str, indents: [&str; 2], end: &str, columns: usize, out: &mu
         } else {
             columns
         };
-        if has_words && width(&line) + 1 + width(word) > available {
+        if has_words && display_width(&line) + 1 + display_width(word) > available {
             out.push_str(&line);
             out.push_str(end);
             out.push('\n');

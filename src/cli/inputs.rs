@@ -245,7 +245,7 @@ pub(super) fn read_file(
     limit: u64,
     sources: &mut Sources,
 ) -> Result<InputFile, FileReadError> {
-    let source = |text| Source::new(name(display_path), text);
+    let source = |text| Source::new(format_path(display_path), text);
     Ok(add_source(read_path(path, limit)?, source, sources))
 }
 
@@ -326,7 +326,7 @@ impl<'a> FileSearch<'a> {
                 is_escaped: is_escaped(path),
                 root: None,
             };
-            self.files.insert((name(path), absolute), file);
+            self.files.insert((format_path(path), absolute), file);
         } else if is_glob(&text) {
             self.add_glob(path, cwd);
         } else {
@@ -336,7 +336,7 @@ impl<'a> FileSearch<'a> {
 
     /// Adds a file that a search below `root` found.
     fn add_match(&mut self, absolute: &Path, display_path: &Path, root: &str) {
-        let key = (name(display_path), absolute.to_owned());
+        let key = (format_path(display_path), absolute.to_owned());
         self.files.entry(key).or_insert_with(|| DiscoveredFile {
             is_escaped: is_escaped(display_path),
             root: Some(root.to_owned()),
@@ -388,9 +388,10 @@ impl<'a> FileSearch<'a> {
                     }
                     visited.insert(entry.into_path());
                 }
-                Err(error) => self
-                    .failures
-                    .push(search_failure(&error, absolute, display_path)),
+                Err(error) => {
+                    self.failures
+                        .push(convert_search_error(&error, absolute, display_path));
+                }
             }
         }
         // git does not apply `.gitignore` to tracked files.
@@ -491,7 +492,7 @@ fn expand_glob(
                 );
             }
             Ok(_) => {}
-            Err(error) => matches.push(Err(search_failure(&error, &root, &root))),
+            Err(error) => matches.push(Err(convert_search_error(&error, &root, &root))),
         }
     }
     Ok(matches)
@@ -514,7 +515,11 @@ fn is_file_or_broken_link(path: &Path) -> bool {
         .map_or_else(|_| path.is_symlink(), |metadata| metadata.is_file())
 }
 
-fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -> UnreadablePath {
+fn convert_search_error(
+    error: &ignore::Error,
+    absolute: &Path,
+    display_path: &Path,
+) -> UnreadablePath {
     match error {
         ignore::Error::WithPath { path, err } => {
             let path = path
@@ -523,10 +528,10 @@ fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -
             let reason = err
                 .io_error()
                 .map_or_else(|| err.to_string(), describe_search_error);
-            UnreadablePath::new(name(&path), reason)
+            UnreadablePath::new(format_path(&path), reason)
         }
-        ignore::Error::WithDepth { err, .. } => search_failure(err, absolute, display_path),
-        other => UnreadablePath::new(name(display_path), other),
+        ignore::Error::WithDepth { err, .. } => convert_search_error(err, absolute, display_path),
+        other => UnreadablePath::new(format_path(display_path), other),
     }
 }
 
@@ -541,7 +546,7 @@ fn describe_search_error(error: &std::io::Error) -> String {
 
 /// Returns the display name of a path: no leading `./`, forward slashes, and `\xNN` for invalid
 /// UTF-8.
-pub(super) fn name(path: &Path) -> String {
+pub(super) fn format_path(path: &Path) -> String {
     let mut text = String::new();
     for part in path.as_os_str().as_encoded_bytes().utf8_chunks() {
         text += part.valid();
@@ -564,7 +569,7 @@ fn is_escaped(path: &Path) -> bool {
 
 /// Normalises an absolute path, so that it identifies the file regardless of how it was spelled.
 pub(super) fn absolute_name(path: &Path) -> String {
-    name(&normalize_path(path))
+    format_path(&normalize_path(path))
 }
 
 /// Reads at most `limit` bytes. `size` is the expected length.

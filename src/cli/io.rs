@@ -190,7 +190,7 @@ pub(super) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     let mut stdout = std::io::BufWriter::new(ProcessStdout);
     let stdout_terminal = std::io::stdout().is_terminal();
     let width = stdout_terminal.then(|| {
-        width(std::env::var("COLUMNS").ok().as_deref(), || {
+        choose_width(std::env::var("COLUMNS").ok().as_deref(), || {
             terminal_size::terminal_size().map(|(width, _)| width.0.into())
         })
     });
@@ -213,7 +213,7 @@ const DEFAULT_WIDTH: usize = 80;
 const MIN_WIDTH: usize = 40;
 
 /// Returns the terminal width. `COLUMNS` takes precedence over the reported size.
-fn width(columns: Option<&str>, terminal: impl FnOnce() -> Option<usize>) -> usize {
+fn choose_width(columns: Option<&str>, terminal: impl FnOnce() -> Option<usize>) -> usize {
     let is_positive = |columns: &usize| *columns > 0;
     columns
         .and_then(|columns| columns.trim().parse().ok())
@@ -225,15 +225,15 @@ fn width(columns: Option<&str>, terminal: impl FnOnce() -> Option<usize>) -> usi
 
 #[cfg(test)]
 mod tests {
-    use super::width;
+    use super::choose_width;
 
     #[test]
     fn the_columns_variable_overrides_the_terminal_size() {
-        assert_eq!(width(Some("60"), || Some(80)), 60);
+        assert_eq!(choose_width(Some("60"), || Some(80)), 60);
         for columns in [None, Some(""), Some("0"), Some("wide"), Some("-3")] {
-            assert_eq!(width(columns, || Some(70)), 70, "{columns:?}");
-            assert_eq!(width(columns, || None), 80, "{columns:?}");
-            assert_eq!(width(columns, || Some(0)), 80, "{columns:?}");
+            assert_eq!(choose_width(columns, || Some(70)), 70, "{columns:?}");
+            assert_eq!(choose_width(columns, || None), 80, "{columns:?}");
+            assert_eq!(choose_width(columns, || Some(0)), 80, "{columns:?}");
         }
     }
 }

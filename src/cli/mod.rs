@@ -64,11 +64,11 @@ pub fn main() -> ExitCode {
 pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let args: Vec<OsString> = args.into_iter().collect();
     if !plugin::is_plugin(&args) {
-        return execute(&args, io, false);
+        return parse_and_dispatch(&args, io, false);
     }
     let mut stderr = plugin::PluginStderr::new(&mut *io.stderr);
     let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
-    execute(
+    parse_and_dispatch(
         &args,
         &mut Io {
             stdin,
@@ -81,7 +81,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     )
 }
 
-fn execute(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
+fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
     if let Some(result) = completions::handle_completion_request(args, Cli::command, io) {
         // An error message would garble the line that the shell is completing.
         return result.unwrap_or(Exit::Failure);
@@ -107,10 +107,10 @@ fn execute(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
         && !matches!(cli.command, CliCommand::Lsp(_))
         && !matches!(options.try_get_one::<bool>("quiet"), Ok(Some(true)))
     {
-        progress::start(name.to_owned(), io.env);
+        progress::start_status_line(name.to_owned(), io.env);
     }
-    let exit = dispatch(&cli, io, plugin);
-    progress::finish();
+    let exit = dispatch_command(&cli, io, plugin);
+    progress::end_status_line();
     exit
 }
 
@@ -134,7 +134,7 @@ fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool)
             text
         };
         let printed = io.stdout.write_all(text.as_bytes());
-        return finish(printed.map(|()| Exit::Success).map_err(CliError::from), io);
+        return finish_command(printed.map(|()| Exit::Success).map_err(CliError::from), io);
     }
     drop(io.stderr.write_all(text.as_bytes()));
     if let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand)
@@ -152,10 +152,10 @@ fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool)
 /// Runs an already parsed command line. Parsing dominates runs on small files, so callers that
 /// repeat a command should parse it once.
 pub fn run_parsed(cli: &Cli, io: &mut Io<'_>) -> Exit {
-    dispatch(cli, io, false)
+    dispatch_command(cli, io, false)
 }
 
-fn dispatch(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
+fn dispatch_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
     let result = match &cli.command {
         CliCommand::Lint(args) => lint::run(args, io),
         CliCommand::Match(args) => match_::run(args, io),
@@ -180,11 +180,11 @@ fn dispatch(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         CliCommand::Explain(args) => explain::run(args, io),
         CliCommand::Schema(args) => schema::run(args, io),
     };
-    finish(result, io)
+    finish_command(result, io)
 }
 
 /// Flushes stdout, reports any error and returns the exit code.
-fn finish(result: CliResult, io: &mut Io<'_>) -> Exit {
+fn finish_command(result: CliResult, io: &mut Io<'_>) -> Exit {
     // A closed pipe, as in `| head`, does not change the result.
     let flushed = |exit| match io.stdout.flush() {
         Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(exit),

@@ -15,7 +15,7 @@ const CLEAR_LINE: &str = "\r\x1b[K";
 /// The status line is global because the terminal is.
 static STATUS: Mutex<StatusLine> = Mutex::new(StatusLine::HIDDEN);
 
-fn status() -> MutexGuard<'static, StatusLine> {
+fn lock_status_line() -> MutexGuard<'static, StatusLine> {
     STATUS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -27,7 +27,7 @@ struct StatusLine {
     /// The number of finished objects, and their total.
     count: (usize, usize),
     /// The number of objects read so far, while an export is being read.
-    read: usize,
+    objects_read: usize,
 }
 
 impl StatusLine {
@@ -36,7 +36,7 @@ impl StatusLine {
         paused: false,
         visible: false,
         count: (0, 0),
-        read: 0,
+        objects_read: 0,
     };
 
     fn draw(&mut self, command: &str, elapsed: Duration, terminal: &mut dyn Write) {
@@ -45,7 +45,9 @@ impl StatusLine {
         }
         let mut line = format!("{CLEAR_LINE}{command}: ");
         match self.count {
-            _ if self.read > 0 => line += &format!("read {} stored objects", self.read),
+            _ if self.objects_read > 0 => {
+                line += &format!("read {} stored objects", self.objects_read);
+            }
             (done, total) if done < total => line += &format!("{done}/{total} objects"),
             _ => line += "working",
         }
@@ -61,18 +63,18 @@ impl StatusLine {
 }
 
 /// Starts the status line, unless stderr is not an interactive terminal.
-pub(super) fn start(command: String, env: &dyn Fn(&str) -> Option<String>) {
+pub(super) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<String>) {
     let in_ci = env("CI").is_some_and(|value| !value.is_empty() && value != "false");
     if in_ci || !io::stderr().is_terminal() || env("TERM").as_deref() == Some("dumb") {
         return;
     }
-    status().active = true;
+    lock_status_line().active = true;
     let started = Instant::now();
     // If no thread can be started, the command runs without a status line.
     drop(thread::Builder::new().spawn(move || {
         thread::sleep(INITIAL_DELAY);
         loop {
-            let mut line = status();
+            let mut line = lock_status_line();
             if !line.active {
                 return;
             }
@@ -85,23 +87,23 @@ pub(super) fn start(command: String, env: &dyn Fn(&str) -> Option<String>) {
 
 /// Reports that `done` of `total` objects have been processed.
 pub(super) fn set_count(done: usize, total: usize) {
-    status().count = (done, total);
+    lock_status_line().count = (done, total);
 }
 
 /// Reports how many objects of an export have been read, or 0 when it has ended.
 pub(super) fn set_read_count(objects: usize) {
-    status().read = objects;
+    lock_status_line().objects_read = objects;
 }
 
 /// Removes the status line for the rest of the run.
-pub(super) fn finish() {
-    let mut line = status();
+pub(super) fn end_status_line() {
+    let mut line = lock_status_line();
     line.active = false;
     line.clear(&mut io::stderr());
 }
 
 fn set_paused(paused: bool) {
-    let mut line = status();
+    let mut line = lock_status_line();
     line.paused = paused;
     line.clear(&mut io::stderr());
 }
@@ -123,7 +125,7 @@ pub(super) struct ProcessStdout;
 
 impl Write for ProcessStdout {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        finish();
+        end_status_line();
         io::stdout().write(bytes)
     }
 

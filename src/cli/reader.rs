@@ -25,7 +25,7 @@ use crate::cli::{CliResult, Io};
 #[derive(Clone)]
 pub(super) struct InputReader<'a> {
     options: &'a InputArgs,
-    found: Option<LoadedConfig>,
+    config: Option<LoadedConfig>,
     exclude: Gitignore,
     exports: ExportPlan,
     /// The warnings printed so far. Shared, so that landscapes do not repeat them.
@@ -40,7 +40,7 @@ impl<'a> InputReader<'a> {
         Ok(Self {
             options,
             exports: ExportPlan::new(&options.stored, config.as_ref(), &io.cwd),
-            found: config,
+            config,
             exclude,
             warned: Rc::default(),
         })
@@ -67,7 +67,7 @@ impl<'a> InputReader<'a> {
             .landscapes()
             .iter()
             .find(|landscape| name == Some(landscape.name.as_str()));
-        if let (Some(config), Some(landscape)) = (&mut reader.found, landscape) {
+        if let (Some(config), Some(landscape)) = (&mut reader.config, landscape) {
             let general = &mut config.file.general;
             if let Some(release) = landscape.gardener_release {
                 general.gardener_minor = Some(Spanned::new(release.minor(), release.span));
@@ -91,14 +91,14 @@ impl<'a> InputReader<'a> {
     /// Returns a reader that uses another revision of the configuration file.
     pub(crate) fn with_config(&self, file: &Configuration) -> Self {
         let mut reader = self.clone();
-        if let Some(config) = &mut reader.found {
+        if let Some(config) = &mut reader.config {
             config.file = file.clone();
         }
         reader
     }
 
     pub(crate) fn config(&self) -> Option<&LoadedConfig> {
-        self.found.as_ref()
+        self.config.as_ref()
     }
 
     pub(crate) fn exports(&self) -> &ExportPlan {

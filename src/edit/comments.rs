@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use crate::base::yaml::{self, Comment};
 
 /// Returns the comments in `old` that are missing from `new`.
-pub(crate) fn lost_comments(old: &str, new: &str) -> Vec<String> {
+pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
     let comments_in = |text| {
         yaml::all_comments(text, &yaml::read(text))
             .into_iter()
-            .map(move |comment| text_of(text, comment))
+            .map(move |comment| slice_comment(text, comment))
     };
     let mut remaining: BTreeMap<&str, usize> = BTreeMap::new();
     comments_in(new).for_each(|comment| *remaining.entry(comment).or_default() += 1);
@@ -23,7 +23,7 @@ pub(crate) fn lost_comments(old: &str, new: &str) -> Vec<String> {
     lost
 }
 
-fn text_of(text: &str, comment: Comment) -> &str {
+fn slice_comment(text: &str, comment: Comment) -> &str {
     text.get(comment.span.range())
         .unwrap_or_default()
         .trim_end()

@@ -76,7 +76,7 @@ impl SourceLayout<'_> {
             }
             if self.uses_aliases(copy.item) {
                 let fragment = self.expand(copy.item, &copy.expected);
-                text.extend([lead, &self.block(&fragment, lead.len()), "\n"]);
+                text.extend([lead, &self.render_block(&fragment, lead.len()), "\n"]);
                 continue;
             }
             let end = self.after_line(self.line_end(self.end(copy.item)));
@@ -105,7 +105,7 @@ impl SourceLayout<'_> {
         let mut parts = Vec::new();
         for copy in copies {
             parts.push(if self.uses_aliases(copy.item) {
-                self.flow(&Fragment::Flow(copy.expected.clone()))
+                self.render_flow(&Fragment::Flow(copy.expected.clone()))
             } else {
                 self.copy_text(copy, self.start(copy.item), self.end(copy.item))?
             });

@@ -141,7 +141,7 @@ fn fill_node(layout: SourceLayout<'_>, node: NodeId, fragment: &Fragment) -> Opt
             Some(layout.replace(
                 layout.content_start(node),
                 layout.end(node),
-                &format!("{space}{}", layout.flow(fragment)),
+                &format!("{space}{}", layout.render_flow(fragment)),
             ))
         }
         (NodeKind::Mapping(_), Fragment::Map(entries)) => layout.append_entries(node, entries),

@@ -2,7 +2,7 @@
 
 use serde_json::Value as Json;
 
-use super::layout::{SourceLayout, break_to};
+use super::layout::{SourceLayout, format_line_break};
 use super::scalar::quote_like;
 use crate::base::yaml::NodeId;
 
@@ -32,7 +32,7 @@ pub(crate) enum FragmentEntry {
 
 pub(crate) struct FragmentItem {
     /// The existing item whose comments are copied to this one.
-    pub lead: Option<NodeId>,
+    pub comment_source: Option<NodeId>,
     pub value: Fragment,
 }
 
@@ -52,33 +52,39 @@ pub(crate) fn block_list(items: impl IntoIterator<Item = Fragment>) -> Fragment 
     Fragment::List(
         items
             .into_iter()
-            .map(|value| FragmentItem { lead: None, value })
+            .map(|value| FragmentItem {
+                comment_source: None,
+                value,
+            })
             .collect(),
     )
 }
 
-fn comma_separated(parts: impl Iterator<Item = String>) -> String {
+fn join_flow_members(parts: impl Iterator<Item = String>) -> String {
     parts.collect::<Vec<_>>().join(", ")
 }
 
 impl SourceLayout<'_> {
     /// Returns the value that a fragment represents.
-    pub(crate) fn value(&self, fragment: &Fragment) -> Json {
+    pub(crate) fn evaluate_fragment(&self, fragment: &Fragment) -> Json {
         match fragment {
             Fragment::Node(node) => self.tree.to_json(*node),
             Fragment::Flow(value) => value.clone(),
             Fragment::Raw(text) => text.as_str().into(),
-            Fragment::List(items) | Fragment::FlowList(items) => {
-                items.iter().map(|item| self.value(&item.value)).collect()
-            }
+            Fragment::List(items) | Fragment::FlowList(items) => items
+                .iter()
+                .map(|item| self.evaluate_fragment(&item.value))
+                .collect(),
             Fragment::Map(pairs) | Fragment::FlowMap(pairs) => {
                 let entry = |pair: &FragmentEntry| match pair {
                     FragmentEntry::Kept(key, value) => {
                         (self.tree.key(*key).to_owned(), self.tree.to_json(*value))
                     }
-                    FragmentEntry::New(name, value) => ((*name).to_owned(), self.value(value)),
+                    FragmentEntry::New(name, value) => {
+                        ((*name).to_owned(), self.evaluate_fragment(value))
+                    }
                     FragmentEntry::Named(name, value) | FragmentEntry::Raw(name, value) => {
-                        (name.clone(), self.value(value))
+                        (name.clone(), self.evaluate_fragment(value))
                     }
                 };
                 Json::Object(pairs.iter().map(entry).collect())
@@ -87,73 +93,77 @@ impl SourceLayout<'_> {
     }
 
     /// Renders a key or a string value.
-    pub(super) fn string(&self, text: &str) -> String {
+    pub(super) fn render_string(&self, text: &str) -> String {
         quote_like("", self.json, text)
     }
 
     /// Renders a fragment in flow style.
-    pub(super) fn flow(&self, fragment: &Fragment) -> String {
+    pub(super) fn render_flow(&self, fragment: &Fragment) -> String {
         match fragment {
             Fragment::Node(node) => self.slice(self.start(*node), self.end(*node)).to_owned(),
-            Fragment::Flow(value) => self.flow_value(value),
+            Fragment::Flow(value) => self.render_flow_value(value),
             Fragment::Raw(text) => text.clone(),
             Fragment::List(items) | Fragment::FlowList(items) => format!(
                 "[{}]",
-                comma_separated(items.iter().map(|item| self.flow(&item.value)))
+                join_flow_members(items.iter().map(|item| self.render_flow(&item.value)))
             ),
             Fragment::Map(pairs) | Fragment::FlowMap(pairs) => {
-                format!("{{{}}}", self.flow_pairs(pairs))
+                format!("{{{}}}", self.render_flow_entries(pairs))
             }
         }
     }
 
-    pub(super) fn flow_pairs(&self, pairs: &[FragmentEntry]) -> String {
-        comma_separated(pairs.iter().map(|pair| {
+    pub(super) fn render_flow_entries(&self, pairs: &[FragmentEntry]) -> String {
+        join_flow_members(pairs.iter().map(|pair| {
             match pair {
                 FragmentEntry::Kept(key, value) => self
                     .slice(self.start(*key), self.entry_end((*key, *value)))
                     .to_owned(),
                 FragmentEntry::New(name, value) => {
-                    format!("{}: {}", self.string(name), self.flow(value))
+                    format!("{}: {}", self.render_string(name), self.render_flow(value))
                 }
                 FragmentEntry::Named(name, value) => {
-                    format!("{}: {}", self.string(name), self.flow(value))
+                    format!("{}: {}", self.render_string(name), self.render_flow(value))
                 }
-                FragmentEntry::Raw(name, value) => format!("{name}: {}", self.flow(value)),
+                FragmentEntry::Raw(name, value) => format!("{name}: {}", self.render_flow(value)),
             }
         }))
     }
 
-    fn flow_value(&self, value: &Json) -> String {
+    fn render_flow_value(&self, value: &Json) -> String {
         match value {
-            Json::String(text) => self.string(text),
+            Json::String(text) => self.render_string(text),
             Json::Array(items) => format!(
                 "[{}]",
-                comma_separated(items.iter().map(|item| self.flow_value(item)))
+                join_flow_members(items.iter().map(|item| self.render_flow_value(item)))
             ),
             Json::Object(map) => {
                 let entries = map.iter().map(|(key, value)| {
-                    format!("{}: {}", self.string(key), self.flow_value(value))
+                    format!(
+                        "{}: {}",
+                        self.render_string(key),
+                        self.render_flow_value(value)
+                    )
                 });
-                format!("{{{}}}", comma_separated(entries))
+                format!("{{{}}}", join_flow_members(entries))
             }
             value => value.to_string(),
         }
     }
 
     /// Renders a fragment in block style. All lines but the first are indented to `column`.
-    pub(crate) fn block(&self, fragment: &Fragment, column: usize) -> String {
+    pub(crate) fn render_block(&self, fragment: &Fragment, column: usize) -> String {
         match fragment {
             Fragment::Node(node) => {
                 self.reindent(self.start(*node), self.line_end(self.end(*node)), column)
             }
-            Fragment::Map(pairs) if !pairs.is_empty() => self.block_pairs(pairs, column),
-            Fragment::List(items) if !items.is_empty() => self.block_items(items, column),
-            _ => self.flow(fragment),
+            Fragment::Map(pairs) if !pairs.is_empty() => self.render_block_entries(pairs, column),
+            Fragment::List(items) if !items.is_empty() => self.render_block_items(items, column),
+            _ => self.render_flow(fragment),
         }
     }
 
-    pub(super) fn block_pairs(&self, pairs: &[FragmentEntry], column: usize) -> String {
+    pub(super) fn render_block_entries(&self, pairs: &[FragmentEntry], column: usize) -> String {
         let mut lines: Vec<String> = Vec::new();
         for pair in pairs {
             let (key, value) = match pair {
@@ -165,26 +175,31 @@ impl SourceLayout<'_> {
                     lines.push(self.reindent(self.start(*key), end, column));
                     continue;
                 }
-                FragmentEntry::New(name, value) => (self.string(name), value),
-                FragmentEntry::Named(name, value) => (self.string(name), value),
+                FragmentEntry::New(name, value) => (self.render_string(name), value),
+                FragmentEntry::Named(name, value) => (self.render_string(name), value),
                 FragmentEntry::Raw(name, value) => (name.clone(), value),
             };
-            let nested =
-                |column| format!("{key}:{}{}", break_to(column), self.block(value, column));
+            let nested = |column| {
+                format!(
+                    "{key}:{}{}",
+                    format_line_break(column),
+                    self.render_block(value, column)
+                )
+            };
             lines.push(match value {
                 Fragment::Map(pairs) if !pairs.is_empty() => nested(column + 2),
-                Fragment::List(items) if !items.is_empty() => nested(column + self.dash),
-                _ => format!("{key}: {}", self.flow(value)),
+                Fragment::List(items) if !items.is_empty() => nested(column + self.dash_indent),
+                _ => format!("{key}: {}", self.render_flow(value)),
             });
         }
-        lines.join(&break_to(column))
+        lines.join(&format_line_break(column))
     }
 
-    fn block_items(&self, items: &[FragmentItem], column: usize) -> String {
+    fn render_block_items(&self, items: &[FragmentItem], column: usize) -> String {
         let mut lines = Vec::new();
         for item in items {
-            let mut line = format!("- {}", self.block(&item.value, column + 2));
-            if let Some(original) = item.lead {
+            let mut line = format!("- {}", self.render_block(&item.value, column + 2));
+            if let Some(original) = item.comment_source {
                 lines.extend(self.leading_comments(original, true));
                 if self.is_flow(original) && !matches!(item.value, Fragment::Node(_)) {
                     let end = self.end(original);
@@ -193,6 +208,6 @@ impl SourceLayout<'_> {
             }
             lines.push(line);
         }
-        lines.join(&break_to(column))
+        lines.join(&format_line_break(column))
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
-use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line, strip_newline};
+use super::layout::{LINE_BREAKS, SourceLayout, format_line_break, next_line, strip_newline};
 use crate::base::finding::Edit;
 use crate::base::yaml::{NodeId, NodeKind, Tree};
 
@@ -27,8 +27,8 @@ impl SourceLayout<'_> {
         };
         let start = self.start(old.0);
         let text = match self.is_flow(map) {
-            true => self.flow_pairs(&entry),
-            false => self.block_pairs(&entry, self.column(start)),
+            true => self.render_flow_entries(&entry),
+            false => self.render_block_entries(&entry, self.column(start)),
         };
         Some(self.replace(start, self.entry_end(old), &text))
     }
@@ -38,7 +38,10 @@ impl SourceLayout<'_> {
         match self.indentation(self.start(key)) {
             Some(indent) if !self.is_flow(map) => self.insert(
                 self.comments_start(key, false),
-                &format!("{indent}{}\n", self.block_pairs(entries, indent.len())),
+                &format!(
+                    "{indent}{}\n",
+                    self.render_block_entries(entries, indent.len())
+                ),
             ),
             _ => self.insert_before(map, key, entries),
         }
@@ -55,14 +58,22 @@ impl SourceLayout<'_> {
         if self.is_flow(map) {
             return self.insert(
                 end,
-                &format!("{}{}", self.flow_separator(start), self.flow_pairs(entries)),
+                &format!(
+                    "{}{}",
+                    self.flow_separator(start),
+                    self.render_flow_entries(entries)
+                ),
             );
         }
         let column = self.column(start);
         let line_end = strip_newline(self.slice(0, next_line(self.text, end))).len();
         self.insert(
             line_end,
-            &format!("{}{}", break_to(column), self.block_pairs(entries, column)),
+            &format!(
+                "{}{}",
+                format_line_break(column),
+                self.render_block_entries(entries, column)
+            ),
         )
     }
 
@@ -75,10 +86,10 @@ impl SourceLayout<'_> {
     ) -> Edit {
         let start = self.start(key);
         let text = if self.is_flow(map) {
-            self.flow_pairs(entries) + &self.flow_separator(start)
+            self.render_flow_entries(entries) + &self.flow_separator(start)
         } else {
             let column = self.column(start);
-            self.block_pairs(entries, column) + &break_to(column)
+            self.render_block_entries(entries, column) + &format_line_break(column)
         };
         self.insert(start, &text)
     }
@@ -90,7 +101,10 @@ impl SourceLayout<'_> {
         };
         Some(match pairs.last() {
             Some(last) => self.insert_after(map, *last, entries),
-            None => self.insert(self.content_start(map) + 1, &self.flow_pairs(entries)),
+            None => self.insert(
+                self.content_start(map) + 1,
+                &self.render_flow_entries(entries),
+            ),
         })
     }
 

@@ -10,7 +10,7 @@ use crate::base::yaml::{self, NodeId, NodeKind, Tree, YamlDocument};
 pub(super) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
 
 /// Returns the first line ending in `text`, or LF if there is none.
-pub(crate) fn newline(text: &str) -> &'static str {
+pub(crate) fn detect_newline(text: &str) -> &'static str {
     match memchr::memchr2(b'\n', b'\r', text.as_bytes()).map(|offset| &text[offset..]) {
         Some(rest) if rest.starts_with("\r\n") => "\r\n",
         Some(rest) if rest.starts_with('\r') => "\r",
@@ -23,7 +23,7 @@ pub(super) fn to_lf(text: &str) -> String {
 }
 
 /// Returns a line break followed by indentation.
-pub(super) fn break_to(column: usize) -> String {
+pub(super) fn format_line_break(column: usize) -> String {
     format!("\n{}", " ".repeat(column))
 }
 
@@ -36,8 +36,9 @@ pub(super) fn strip_newline(text: &str) -> &str {
 /// Returns the start of the line after `offset`, or the end of the text.
 pub(super) fn next_line(text: &str, offset: usize) -> usize {
     let rest = text.get(offset..).unwrap_or_default();
-    rest.find(LINE_BREAKS)
-        .map_or(text.len(), |end| offset + end + newline(&rest[end..]).len())
+    rest.find(LINE_BREAKS).map_or(text.len(), |end| {
+        offset + end + detect_newline(&rest[end..]).len()
+    })
 }
 
 /// A parsed document with its source text and style.
@@ -48,7 +49,7 @@ pub(crate) struct SourceLayout<'a> {
     /// Whether new nodes use JSON syntax.
     pub json: bool,
     /// The indentation of list dashes relative to their key.
-    pub dash: usize,
+    pub dash_indent: usize,
 }
 
 impl<'a> SourceLayout<'a> {
@@ -58,7 +59,7 @@ impl<'a> SourceLayout<'a> {
             text,
             tree,
             json,
-            dash: 0,
+            dash_indent: 0,
         }
     }
 
@@ -89,7 +90,10 @@ impl<'a> SourceLayout<'a> {
                 column.checked_sub(self.column(self.start(key)))
             })
             .unwrap_or(0);
-        Self { dash, ..self }
+        Self {
+            dash_indent: dash,
+            ..self
+        }
     }
 
     /// Returns the lines of a block scalar, without its header.
@@ -130,7 +134,7 @@ impl<'a> SourceLayout<'a> {
     /// Creates an edit that uses the document's line endings.
     pub(super) fn replace(&self, start: usize, end: usize, text: &str) -> Edit {
         let text = if text.contains(LINE_BREAKS) {
-            to_lf(text).replace('\n', newline(self.text))
+            to_lf(text).replace('\n', detect_newline(self.text))
         } else {
             text.to_owned()
         };

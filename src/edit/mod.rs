@@ -21,7 +21,7 @@ mod transfer;
 mod unified_diff;
 pub(crate) mod verify;
 
-pub(crate) use comments::lost_comments;
+pub(crate) use comments::find_dropped_comments;
 pub(crate) use copies::ItemCopy;
 pub use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};

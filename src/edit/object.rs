@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
-use super::layout::{SourceLayout, break_to};
+use super::layout::{SourceLayout, format_line_break};
 use super::patch::apply_edits;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
@@ -19,7 +19,7 @@ pub(crate) struct ObjectEditor<'a> {
     pub layout: SourceLayout<'a>,
     pub edits: Vec<Edit>,
     /// An index of `edits` for deduplication.
-    known: BTreeSet<(Span, String)>,
+    edit_index: BTreeSet<(Span, String)>,
     /// The object that the edited text must contain.
     pub expected: Json,
     /// The index of the object's document.
@@ -43,7 +43,7 @@ impl<'a> ObjectEditor<'a> {
         Some(Self {
             layout: SourceLayout::for_object(item),
             edits: Vec::new(),
-            known: BTreeSet::new(),
+            edit_index: BTreeSet::new(),
             expected: tree.to_json(root),
             document: item.document.index,
             list_index,
@@ -51,7 +51,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     pub(super) fn push(&mut self, edit: Edit) {
-        if self.known.insert((edit.span, edit.text.clone())) {
+        if self.edit_index.insert((edit.span, edit.text.clone())) {
             self.edits.push(edit);
         }
     }
@@ -84,7 +84,7 @@ impl<'a> ObjectEditor<'a> {
     ) -> Option<()> {
         let layout = self.layout;
         let map = layout.tree.target(map);
-        let expected = layout.value(&value);
+        let expected = layout.evaluate_fragment(&value);
         let object = self.expected_at(path)?.as_object_mut()?;
         object.insert(name.to_owned(), expected);
         if instead {
@@ -113,7 +113,7 @@ impl<'a> ObjectEditor<'a> {
         };
         self.expected_at(path)?
             .as_object_mut()?
-            .insert(name.to_owned(), layout.value(&value));
+            .insert(name.to_owned(), layout.evaluate_fragment(&value));
         let pair = FragmentEntry::New(name, value);
         self.push(layout.insert_above(map, key, &[pair]));
         Some(())
@@ -137,9 +137,9 @@ impl<'a> ObjectEditor<'a> {
         let layout = self.layout;
         let (start, end) = (layout.content_start(item), layout.end(item));
         let text = if matches!(value, Fragment::FlowMap(_)) {
-            layout.flow(value)
+            layout.render_flow(value)
         } else {
-            layout.block(value, layout.column(start))
+            layout.render_block(value, layout.column(start))
         };
         // The replacement for a block map already includes its trailing comment.
         let is_block_map =
@@ -167,7 +167,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Replaces the object in `document` with its expected value.
-    fn expect(&self, document: &mut Json) -> Option<()> {
+    fn insert_expected(&self, document: &mut Json) -> Option<()> {
         let object = match self.list_index {
             Some(index) => document.get_mut("items")?.get_mut(index)?,
             None => document,
@@ -184,17 +184,17 @@ impl<'a> ObjectEditor<'a> {
         let last = layout.line_end(end);
         let is_outside = |span: Span| (span.start as usize) < start || span.start as usize > last;
         self.edits.retain(|edit| is_outside(edit.span));
-        self.known.retain(|(span, _)| is_outside(*span));
+        self.edit_index.retain(|(span, _)| is_outside(*span));
         let text = if layout.json || layout.is_flow(map) {
             format!(": {value}")
         } else {
-            let column = layout.column(layout.start(key)) + layout.dash;
+            let column = layout.column(layout.start(key)) + layout.dash_indent;
             let lines = yaml::write(value).ok()?;
             let lines = lines.trim_end().lines().map(|line| {
                 if line.is_empty() {
                     "\n".to_owned()
                 } else {
-                    break_to(column) + line
+                    format_line_break(column) + line
                 }
             });
             format!(":{}", lines.collect::<String>())
@@ -221,7 +221,7 @@ pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     for (index, (old, new)) in before.iter().zip(&after).enumerate() {
         let mut expected = old.to_json();
         for editor in by_document.get(&index).into_iter().flatten() {
-            editor.expect(expected.as_mut()?)?;
+            editor.insert_expected(expected.as_mut()?)?;
         }
         if expected != new.to_json() {
             return None;

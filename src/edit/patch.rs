@@ -23,7 +23,7 @@ impl<'e> Patch<'e> {
             .all(|pair| !spans_conflict(pair[0].span, pair[1].span));
         let mut shift = 0;
         let shifts = edits.iter().map(|edit| {
-            shift += length(edit.text.len()) - length(edit.span.len());
+            shift += to_signed_length(edit.text.len()) - to_signed_length(edit.span.len());
             shift
         });
         let shifts = shifts.collect();
@@ -142,7 +142,7 @@ pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
     }
 }
 
-fn length(bytes: usize) -> i64 {
+fn to_signed_length(bytes: usize) -> i64 {
     i64::try_from(bytes).unwrap_or(i64::MAX)
 }
 

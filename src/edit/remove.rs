@@ -15,7 +15,7 @@ pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Opti
         return None;
     }
     let span = block_item_span(text, item).or_else(|| {
-        let span = with_comma(text, index, &|index| items.get(index).copied())?;
+        let span = extend_by_comma(text, index, &|index| items.get(index).copied())?;
         let removed = [
             text.get(span.range().start..item.range().start)?,
             text.get(item.range().end..span.range().end)?,
@@ -43,12 +43,12 @@ fn block_item_span(text: &str, item: Span) -> Option<Span> {
     if !(before.is_empty() || before.ends_with(LINE_BREAKS)) {
         return None;
     }
-    whole_lines(text, before.len(), item.range().end)
+    extend_to_whole_lines(text, before.len(), item.range().end)
 }
 
 /// Extends a range past the end of its last line, unless more than a comment follows. A file
 /// without a final newline stays that way.
-fn whole_lines(text: &str, mut start: usize, end: usize) -> Option<Span> {
+fn extend_to_whole_lines(text: &str, mut start: usize, end: usize) -> Option<Span> {
     let next = next_line(text, end);
     let rest = text.get(end..next)?.trim();
     if next == text.len() && !text.ends_with(LINE_BREAKS) {
@@ -58,7 +58,11 @@ fn whole_lines(text: &str, mut start: usize, end: usize) -> Option<Span> {
 }
 
 /// Extends a member of a flow collection by one adjacent comma, avoiding comments if possible.
-fn with_comma(text: &str, index: usize, span_at: &dyn Fn(usize) -> Option<Span>) -> Option<Span> {
+fn extend_by_comma(
+    text: &str,
+    index: usize,
+    span_at: &dyn Fn(usize) -> Option<Span>,
+) -> Option<Span> {
     let member = span_at(index)?;
     let backward = index.checked_sub(1).and_then(span_at).map(|previous| Span {
         start: previous.end,
@@ -90,7 +94,7 @@ impl SourceLayout<'_> {
             let item = items.get(index)?;
             Some(Span::new(self.start(*item), self.end(*item)))
         };
-        with_comma(self.text, index, &span_at)
+        extend_by_comma(self.text, index, &span_at)
     }
 
     /// Returns the text to delete in order to remove one of a map's own entries.
@@ -104,10 +108,10 @@ impl SourceLayout<'_> {
         };
         let entry = span_at(index)?;
         if self.is_flow(map) {
-            return with_comma(self.text, index, &span_at).or(Some(entry));
+            return extend_by_comma(self.text, index, &span_at).or(Some(entry));
         }
         match self.indentation(entry.range().start) {
-            Some(indent) => whole_lines(
+            Some(indent) => extend_to_whole_lines(
                 self.text,
                 entry.range().start - indent.len(),
                 entry.range().end,

@@ -3,7 +3,7 @@
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::insert::string_entries;
-use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line};
+use super::layout::{LINE_BREAKS, SourceLayout, format_line_break, next_line};
 use crate::base::finding::Edit;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
@@ -38,7 +38,11 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
     if !layout.is_flow(map) {
         let convert = |&(key, value): &(NodeId, NodeId)| {
             let column = layout.column(layout.content_start(key)) + 2;
-            let new = format!("- name: {}{}values", tree.raw(key, text), break_to(column));
+            let new = format!(
+                "- name: {}{}values",
+                tree.raw(key, text),
+                format_line_break(column)
+            );
             // A block list must remain nested under `values`, which is indented further.
             (layout.is_flow(value) || layout.column(layout.content_start(value)) >= column)
                 .then(|| layout.replace(layout.content_start(key), layout.end(key), &new))
@@ -50,9 +54,9 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
     for &(key, value) in pairs {
         let new = format!(
             "{{{}: {}, {}",
-            layout.string("name"),
+            layout.render_string("name"),
             tree.raw(key, text),
-            layout.string("values")
+            layout.render_string("values")
         );
         edits.push(layout.replace(layout.content_start(key), layout.end(key), &new));
         // An insertion next to the closing brace would conflict with its replacement.
@@ -79,7 +83,7 @@ pub(crate) fn names_to_objects(
         return None;
     };
     let layout = SourceLayout::for_collection(tree, text, list);
-    let key = layout.string(field);
+    let key = layout.render_string(field);
     let mut edits = Vec::new();
     for &item in items {
         if !is_scalar(tree, item) || tree.tag(item).is_some() || tree.anchor(item).is_some() {
@@ -113,7 +117,7 @@ pub(crate) fn scalar_to_reference(
         layout.replace(
             layout.content_start(value),
             layout.end(value),
-            &layout.flow(&Fragment::FlowMap(entries)),
+            &layout.render_flow(&Fragment::FlowMap(entries)),
         )
     })
 }
@@ -134,7 +138,10 @@ pub(crate) fn nest_scalar(
         layout.replace(
             start,
             layout.end(key),
-            &format!("{parent}:{}{name}", break_to(layout.column(start) + 2)),
+            &format!(
+                "{parent}:{}{name}",
+                format_line_break(layout.column(start) + 2)
+            ),
         )
     })
 }
@@ -152,7 +159,7 @@ pub(crate) fn nest_entries(
         layout.start(entries.first()?.0),
         layout.entry_end(*entries.last()?),
     );
-    let key = layout.string(parent);
+    let key = layout.render_string(parent);
     if layout.is_flow(map) {
         return Some(vec![
             layout.insert(start, &format!("{key}: {{")),
@@ -161,7 +168,7 @@ pub(crate) fn nest_entries(
     }
     let mut edits = vec![layout.insert(
         start,
-        &format!("{key}:{}", break_to(layout.column(start) + 2)),
+        &format!("{key}:{}", format_line_break(layout.column(start) + 2)),
     )];
     let lines =
         line_starts(text, start, end).filter(|line| !text[*line..].starts_with(LINE_BREAKS));

@@ -50,12 +50,12 @@ pub fn is_kept(
             old: &a.tree,
             new: &b.tree,
             patch,
-            at: index_nodes(&b.tree),
+            new_nodes: index_nodes(&b.tree),
             changed: edited_collections(a, old_text, patch),
         };
         a.json == b.json
             && match (a.tree.root(), b.tree.root()) {
-                (Some(a), Some(b)) => comparison.same(a, b),
+                (Some(a), Some(b)) => comparison.are_equivalent(a, b),
                 (a, b) => a == b,
             }
     })
@@ -167,7 +167,7 @@ fn edited_collections(
             Span::new(start, start + raw.trim().len())
         };
         let mut collection = root;
-        while let Some(inner) = child_around(tree, text, collection, span) {
+        while let Some(inner) = find_enclosing_child(tree, text, collection, span) {
             collection = inner;
         }
         collections.insert(collection);
@@ -187,7 +187,7 @@ fn before_comment(leaf_ends: &[u32], text: &str, offset: u32) -> usize {
 }
 
 /// Returns the child collection that contains a span.
-fn child_around(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option<NodeId> {
+fn find_enclosing_child(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option<NodeId> {
     let if_enclosing = |id: NodeId| {
         let bounds = tree.span(id);
         // An insertion after a bracket is not between the brackets.
@@ -232,14 +232,14 @@ struct TreeComparison<'a, 'o, 'n, 'e> {
     new: &'a Tree<'n>,
     patch: &'a Patch<'e>,
     /// The new nodes by their first byte.
-    at: BTreeMap<(u32, u8), NodeId>,
+    new_nodes: BTreeMap<(u32, u8), NodeId>,
     /// The old collections in which something was edited.
     changed: BTreeSet<NodeId>,
 }
 
 impl TreeComparison<'_, '_, '_, '_> {
     /// Whether two nodes are equal apart from their edited parts.
-    fn same(&self, a: NodeId, b: NodeId) -> bool {
+    fn are_equivalent(&self, a: NodeId, b: NodeId) -> bool {
         let (old, new) = (self.old, self.new);
         let is_edited = || self.patch.near(old.span(a)).next().is_some();
         let has_same_properties = old.tag(a).map(|tag| &tag.name)
@@ -250,14 +250,17 @@ impl TreeComparison<'_, '_, '_, '_> {
         }
         let same = match (old.node(a).kind, new.node(b).kind) {
             (NodeKind::Sequence(left), NodeKind::Sequence(right)) => {
-                left.len() == right.len() && left.iter().zip(right).all(|(a, b)| self.same(*a, *b))
-            }
-            (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
                 left.len() == right.len()
                     && left
                         .iter()
                         .zip(right)
-                        .all(|(a, b)| self.same(a.0, b.0) && self.same(a.1, b.1))
+                        .all(|(a, b)| self.are_equivalent(*a, *b))
+            }
+            (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
+                left.len() == right.len()
+                    && left.iter().zip(right).all(|(a, b)| {
+                        self.are_equivalent(a.0, b.0) && self.are_equivalent(a.1, b.1)
+                    })
             }
             (NodeKind::Alias(Some(a)), NodeKind::Alias(Some(b))) => {
                 self.patch.moved(old.span(a).start) == new.span(b).start
@@ -300,8 +303,8 @@ impl TreeComparison<'_, '_, '_, '_> {
             return self.old_text.get(span.range()).is_some() && self.are_children_preserved(id);
         }
         let new_node = self
-            .at
+            .new_nodes
             .get(&(self.patch.moved(span.start), kind_tag(self.old, id)));
-        new_node.is_some_and(|new_node| self.same(id, *new_node))
+        new_node.is_some_and(|new_node| self.are_equivalent(id, *new_node))
     }
 }

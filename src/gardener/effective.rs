@@ -65,11 +65,11 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
         return;
     }
     if !old_has_vocabulary && vocabulary.architectures().len() > 1 {
-        migrate(profile);
+        migrate_to_capabilities(profile);
     }
     for version in versions_mut(profile) {
         if version.architectures.is_empty() {
-            version.architectures.value = architecture::of_flavors(version, &vocabulary);
+            version.architectures.value = architecture::list_for_flavors(version, &vocabulary);
         }
     }
     for machine_type in &mut profile.machine_types.value {
@@ -83,7 +83,7 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
 }
 
 /// Performs the initial migration, deriving flavors and capabilities from legacy architectures.
-fn migrate(profile: &mut CloudProfile<'_>) {
+fn migrate_to_capabilities(profile: &mut CloudProfile<'_>) {
     for version in versions_mut(profile) {
         if version.capability_flavors.is_empty() {
             let at = version.at();

@@ -17,7 +17,7 @@ use crate::base::sanitize;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
-use crate::output::wrap::{LongWordPolicy, width, wrap};
+use crate::output::wrap::{LongWordPolicy, display_width, wrap_text};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
@@ -64,26 +64,26 @@ impl<'e> Excerpt<'e> {
 /// An excerpt title, with a trusted prefix that may contain a hyperlink.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ExcerptTitle<'e> {
-    pub own: &'e str,
+    pub prefix: &'e str,
     /// The display width of the prefix.
-    pub own_width: usize,
+    pub prefix_width: usize,
     /// The untrusted part, which comes from a manifest.
-    pub of_input: &'e str,
+    pub path: &'e str,
 }
 
 impl ExcerptTitle<'_> {
     /// Formats the title, wrapping it if necessary.
     fn text(self, limit: usize) -> String {
-        let input_text = sanitize::escape_line(self.of_input);
-        if self.own.is_empty() || input_text.is_empty() {
-            return format!("{}{input_text}", self.own);
+        let input_text = sanitize::escape_line(self.path);
+        if self.prefix.is_empty() || input_text.is_empty() {
+            return format!("{}{input_text}", self.prefix);
         }
-        if self.own_width + 1 + width(&input_text) <= limit {
-            return format!("{} {input_text}", self.own);
+        if self.prefix_width + 1 + display_width(&input_text) <= limit {
+            return format!("{} {input_text}", self.prefix);
         }
         let available = limit.saturating_sub(2);
-        let lines = wrap(&input_text, available, available, LongWordPolicy::RunsOver);
-        format!("{}\n  {}", self.own, lines.join("\n  "))
+        let lines = wrap_text(&input_text, available, available, LongWordPolicy::Overflow);
+        format!("{}\n  {}", self.prefix, lines.join("\n  "))
     }
 }
 
@@ -140,11 +140,11 @@ impl<'a> ExcerptRenderer<'a> {
             let cut = crop_start(source, excerpt.place.span, window)
                 .filter(|start| line.contains(start))
                 .unwrap_or(line.start);
-            let column = source.text().get(cut..hook).map_or(0, width);
+            let column = source.text().get(cut..hook).map_or(0, display_width);
             let available = self.width.saturating_sub(LABEL_GUTTER + column);
             let available = available.max(MIN_LABEL_WIDTH);
             let text = sanitize::escape_text(text);
-            let lines = wrap(&text, available, available, LongWordPolicy::RunsOver);
+            let lines = wrap_text(&text, available, available, LongWordPolicy::Overflow);
             LabeledSpan::new_with_span(Some(lines.join("\n")), first_line_span(source, *span))
         };
         let first =
@@ -182,7 +182,7 @@ impl<'a> ExcerptRenderer<'a> {
     }
 
     /// Renders only the location and source lines. Returns `None` if rendering fails.
-    pub(crate) fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
+    pub(crate) fn render_lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
         let excerpt = Excerpt::note("", place, labels);
         let mut text = String::new();
         self.draw(&excerpt, &mut text).ok()?;

@@ -1,7 +1,7 @@
 //! A terminal table that can have notes between its rows.
 
 use super::terminal::{self, apply_style};
-use super::wrap::{LongWordPolicy, min_wrap_width, width, wrap};
+use super::wrap::{LongWordPolicy, display_width, min_wrap_width, wrap_text};
 use super::{DocumentBlock, Paragraph, StyledText, TerminalOptions};
 
 const GAP: &str = "  ";
@@ -45,29 +45,29 @@ impl Grid {
         let shown: Vec<bool> = (0..self.heading.len())
             .map(|column| self.is_shown(column))
             .collect();
-        let mut columns = Some(self.columns(&shown, options.width));
+        let mut columns = Some(self.compute_layout(&shown, options.width));
         if self.folds && columns.as_ref().is_some_and(|columns| !columns.fits) {
             let mut without_names = shown.clone();
             without_names[self.names] = false;
-            columns =
-                Some(self.columns(&without_names, options.width)).filter(|columns| columns.fits);
+            columns = Some(self.compute_layout(&without_names, options.width))
+                .filter(|columns| columns.fits);
         }
         if let Some(columns) = columns.as_ref().filter(|_| self.cells().next().is_some()) {
             let heading: Vec<_> = self.heading.iter().copied().map(Into::into).collect();
-            self.line(columns, &heading, options, out);
+            self.write_row(columns, &heading, options, out);
         }
         for row in &self.rows {
             match (row, &columns) {
                 (GridRow::Between(block), _) => terminal::write_block(block, options, out),
                 (GridRow::Cells(cells), Some(columns)) => {
-                    self.line(columns, cells, options, out);
+                    self.write_row(columns, cells, options, out);
                     if columns.widths[self.names] == 0 && !cells[self.names].text.is_empty() {
                         let text =
                             format!("{}: {}", self.heading[self.names], cells[self.names].text);
                         write_paragraph(2 * self.indent, text, options, out);
                     }
                 }
-                (GridRow::Cells(cells), None) => self.stacked(cells, &shown, options, out),
+                (GridRow::Cells(cells), None) => self.write_stacked(cells, &shown, options, out),
             }
         }
     }
@@ -86,8 +86,12 @@ impl Grid {
 
     /// Starts from the content widths and shrinks the widest columns, splitting short words only as
     /// a last resort.
-    fn columns(&self, shown: &[bool], limit: usize) -> GridLayout {
-        let mut widths: Vec<usize> = self.heading.iter().map(|text| width(text)).collect();
+    fn compute_layout(&self, shown: &[bool], limit: usize) -> GridLayout {
+        let mut widths: Vec<usize> = self
+            .heading
+            .iter()
+            .map(|text| display_width(text))
+            .collect();
         let mut minimums: Vec<usize> = self
             .heading
             .iter()
@@ -95,7 +99,7 @@ impl Grid {
             .collect();
         for cells in self.cells() {
             for (column, cell) in cells.iter().enumerate() {
-                widths[column] = widths[column].max(width(&cell.text));
+                widths[column] = widths[column].max(display_width(&cell.text));
                 minimums[column] =
                     minimums[column].max(min_wrap_width(&cell.text, column == self.names));
             }
@@ -115,7 +119,7 @@ impl Grid {
     }
 
     /// Writes a row, wrapping wide cells.
-    fn line(
+    fn write_row(
         &self,
         columns: &GridLayout,
         cells: &[StyledText],
@@ -124,7 +128,7 @@ impl Grid {
     ) {
         let shown = |(cell, limit): (&StyledText, &usize)| {
             if *limit > 0 {
-                wrap(&cell.text, *limit, *limit, LongWordPolicy::Breaks)
+                wrap_text(&cell.text, *limit, *limit, LongWordPolicy::Split)
             } else {
                 Vec::new()
             }
@@ -142,7 +146,7 @@ impl Grid {
                 line.push_str(&apply_style(text, cell.style, options));
                 line.extend(std::iter::repeat_n(
                     ' ',
-                    limit.saturating_sub(width(text)) + GAP.len(),
+                    limit.saturating_sub(display_width(text)) + GAP.len(),
                 ));
             }
             out.push_str(line.trim_end());
@@ -151,7 +155,7 @@ impl Grid {
     }
 
     /// Writes a row as `heading  value` lines.
-    fn stacked(
+    fn write_stacked(
         &self,
         cells: &[StyledText],
         shown: &[bool],
@@ -168,11 +172,11 @@ impl Grid {
                 (2 * self.indent, LABEL_WIDTH)
             };
             let available = options.width.saturating_sub(first + label_width);
-            if column == self.names && width(&cell.text) > available {
+            if column == self.names && display_width(&cell.text) > available {
                 write_paragraph(first, format!("{heading}: {}", cell.text), options, out);
                 continue;
             }
-            for (index, line) in wrap(&cell.text, available, available, LongWordPolicy::Breaks)
+            for (index, line) in wrap_text(&cell.text, available, available, LongWordPolicy::Split)
                 .iter()
                 .enumerate()
             {

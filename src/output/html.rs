@@ -20,38 +20,40 @@ const MAX_INDENT_LEVEL: usize = 4;
 impl Document {
     /// Renders the document as the body of a page section.
     pub(crate) fn html(&self) -> Markup {
-        blocks(&self.blocks)
+        render_blocks(&self.blocks)
     }
 }
 
-fn blocks(content: &[DocumentBlock]) -> Markup {
+fn render_blocks(content: &[DocumentBlock]) -> Markup {
     html! { @for block in content { (render_block(block)) } }
 }
 
 fn render_block(content: &DocumentBlock) -> Markup {
     match content {
-        DocumentBlock::Heading(text) => html! { h3 { (prose(text)) } },
+        DocumentBlock::Heading(text) => html! { h3 { (render_prose(text)) } },
         DocumentBlock::Line(spans) => {
-            html! { p.line { @for span in spans { (self::span(span)) } } }
+            html! { p.line { @for span in spans { (self::render_span(span)) } } }
         }
-        DocumentBlock::Flow(spans) => html! { p { @for span in spans { (self::span(span)) } } },
-        DocumentBlock::Paragraph(content) => paragraph(content),
+        DocumentBlock::Flow(spans) => {
+            html! { p { @for span in spans { (self::render_span(span)) } } }
+        }
+        DocumentBlock::Paragraph(content) => render_paragraph(content),
         DocumentBlock::List(entries) => html! {
-            dl.list { @for entry in entries { (self::entry(entry)) } }
+            dl.list { @for entry in entries { (self::render_definition(entry)) } }
         },
-        DocumentBlock::Table(content) => table(content),
+        DocumentBlock::Table(content) => render_table(content),
         DocumentBlock::Item(_, content) => render_block(content),
-        DocumentBlock::Grid(content) => grid(content),
-        DocumentBlock::Remark(content) => html! { div.remark { (blocks(content)) } },
+        DocumentBlock::Grid(content) => render_grid(content),
+        DocumentBlock::Remark(content) => html! { div.remark { (render_blocks(content)) } },
         DocumentBlock::Blank => html! {},
     }
 }
 
-fn paragraph(paragraph: &Paragraph) -> Markup {
+fn render_paragraph(paragraph: &Paragraph) -> Markup {
     html! {
         p class=[indent_class(paragraph.first)] {
-            @for span in &paragraph.lead { (self::span(span)) }
-            (span(&paragraph.text))
+            @for span in &paragraph.lead { (self::render_span(span)) }
+            (render_span(&paragraph.text))
         }
     }
 }
@@ -62,39 +64,39 @@ fn indent_class(indent: usize) -> Option<String> {
     (level > 0).then(|| format!("in{level}"))
 }
 
-fn entry(entry: &DefinitionEntry) -> Markup {
+fn render_definition(entry: &DefinitionEntry) -> Markup {
     html! {
-        dt { @if entry.sign { b.sign { (entry.term) } } @else { (entry.term) } }
-        dd { (prose(&entry.text)) }
+        dt { @if entry.is_symbol { b.sign { (entry.term) } } @else { (entry.term) } }
+        dd { (render_prose(&entry.text)) }
     }
 }
 
-fn table(source: &DocumentTable) -> Markup {
+fn render_table(source: &DocumentTable) -> Markup {
     html! {
         div.scroll tabindex="0" {
             table.plain {
-                thead { tr { @for cell in &source.header { th scope="col" { (lines(cell)) } } } }
-                tbody { @for row in &source.rows { (self::row(row)) } }
+                thead { tr { @for cell in &source.header { th scope="col" { (render_cell(cell)) } } } }
+                tbody { @for row in &source.rows { (self::render_row(row)) } }
             }
         }
     }
 }
 
-fn row(cells: &[TableCell]) -> Markup {
+fn render_row(cells: &[TableCell]) -> Markup {
     html! {
         tr {
             @for (index, cell) in cells.iter().enumerate() {
                 @if index == 0 {
-                    th scope="row" class=[class(cell.style)] { (lines(cell)) }
+                    th scope="row" class=[style_classes(cell.style)] { (render_cell(cell)) }
                 } @else {
-                    td class=[class(cell.style)] { (lines(cell)) }
+                    td class=[style_classes(cell.style)] { (render_cell(cell)) }
                 }
             }
         }
     }
 }
 
-fn lines(cell: &TableCell) -> Markup {
+fn render_cell(cell: &TableCell) -> Markup {
     html! {
         @for (index, line) in cell.lines.lines().enumerate() {
             @if index > 0 { br; }
@@ -111,7 +113,7 @@ fn render_with_timestamps(text: &str) -> Markup {
             || word.len() == 10 && Time::parse(&format!("{word}T00:00:00Z")).is_ok()
     };
     if text.contains('`') || !text.split(' ').any(is_time) {
-        return prose(text);
+        return render_prose(text);
     }
     html! {
         @for (index, word) in text.split(' ').enumerate() {
@@ -121,7 +123,7 @@ fn render_with_timestamps(text: &str) -> Markup {
     }
 }
 
-fn grid(grid: &Grid) -> Markup {
+fn render_grid(grid: &Grid) -> Markup {
     let shown: Vec<usize> = (0..grid.heading.len())
         .filter(|column| grid.is_shown(*column))
         .collect();
@@ -133,7 +135,7 @@ fn grid(grid: &Grid) -> Markup {
                     @for row in &grid.rows {
                         @match row {
                             GridRow::Cells(cells) => tr {
-                                @for index in &shown { td { (span(&cells[*index])) } }
+                                @for index in &shown { td { (render_span(&cells[*index])) } }
                             },
                             GridRow::Between(between) => tr.between {
                                 td colspan=(shown.len()) { (render_block(between)) }
@@ -146,15 +148,15 @@ fn grid(grid: &Grid) -> Markup {
     }
 }
 
-fn span(styled: &StyledText) -> Markup {
-    match class(styled.style) {
+fn render_span(styled: &StyledText) -> Markup {
+    match style_classes(styled.style) {
         Some(class) => html! { span class=(class) { (render_with_timestamps(&styled.text)) } },
         None => render_with_timestamps(&styled.text),
     }
 }
 
 /// Renders text, turning backtick spans into `<code>`.
-pub(crate) fn prose(text: &str) -> Markup {
+pub(crate) fn render_prose(text: &str) -> Markup {
     let code = super::markdown::find_code_spans(text);
     let starts = std::iter::once(0).chain(code.iter().map(|code| code.end));
     let plain = starts.zip(code.iter().map(|code| code.start));
@@ -168,11 +170,11 @@ pub(crate) fn prose(text: &str) -> Markup {
 
 /// Renders untrusted text on one line, turning backtick spans into `<code>`.
 pub(crate) fn render_message(text: &str) -> Markup {
-    prose(&escape_prose(text))
+    render_prose(&escape_prose(text))
 }
 
 /// Returns the CSS classes for a style, or `None` for plain text.
-fn class(style: TextStyle) -> Option<String> {
+fn style_classes(style: TextStyle) -> Option<String> {
     let color = style.color.map(|color| match color {
         Color::Red => "red",
         Color::Green => "green",
@@ -224,27 +226,27 @@ enum InternedBlock {
 /// Assigns an index to each distinct value.
 #[derive(Debug)]
 pub(crate) struct ValueInterner<T> {
-    pub all: Vec<T>,
-    known: BTreeMap<T, usize>,
+    pub values: Vec<T>,
+    indexes: BTreeMap<T, usize>,
 }
 
 impl<T> Default for ValueInterner<T> {
     fn default() -> Self {
         Self {
-            all: Vec::new(),
-            known: BTreeMap::new(),
+            values: Vec::new(),
+            indexes: BTreeMap::new(),
         }
     }
 }
 
 impl<T: Clone + Ord> ValueInterner<T> {
     pub(crate) fn add(&mut self, value: T) -> usize {
-        if let Some(index) = self.known.get(&value) {
+        if let Some(index) = self.indexes.get(&value) {
             return *index;
         }
-        self.known.insert(value.clone(), self.all.len());
-        self.all.push(value);
-        self.all.len() - 1
+        self.indexes.insert(value.clone(), self.values.len());
+        self.values.push(value);
+        self.values.len() - 1
     }
 }
 
@@ -260,81 +262,86 @@ pub(crate) struct InternedDocuments {
 impl DocumentInterner {
     /// Interns a document and returns its index.
     pub(crate) fn add(&mut self, document: &Document) -> usize {
-        let parts = self.parts(&document.blocks);
+        let parts = self.intern_blocks(&document.blocks);
         self.documents.add(parts)
     }
 
     /// Interns a span and returns its index.
-    pub(crate) fn span(&mut self, span: &StyledText) -> usize {
-        self.text(&span.text, span.style)
+    pub(crate) fn intern_span(&mut self, span: &StyledText) -> usize {
+        self.intern_text(&span.text, span.style)
     }
 
-    pub(crate) fn data(self) -> InternedDocuments {
+    pub(crate) fn into_documents(self) -> InternedDocuments {
         InternedDocuments {
-            texts: self.texts.all,
-            lines: self.lines.all,
-            blocks: self.blocks.all,
-            documents: self.documents.all,
+            texts: self.texts.values,
+            lines: self.lines.values,
+            blocks: self.blocks.values,
+            documents: self.documents.values,
         }
     }
 
-    fn parts(&mut self, blocks: &[DocumentBlock]) -> Vec<usize> {
-        blocks.iter().flat_map(|block| self.part(block)).collect()
+    fn intern_blocks(&mut self, blocks: &[DocumentBlock]) -> Vec<usize> {
+        blocks
+            .iter()
+            .flat_map(|block| self.intern_block(block))
+            .collect()
     }
 
-    fn part(&mut self, block: &DocumentBlock) -> Vec<usize> {
+    fn intern_block(&mut self, block: &DocumentBlock) -> Vec<usize> {
         let part = match block {
             DocumentBlock::Paragraph(content) => {
                 let spans = content.lead.iter().chain([&content.text]);
-                let spans = spans.map(|span| self.span(span));
+                let spans = spans.map(|span| self.intern_span(span));
                 InternedBlock::Paragraph((content.first / 2).min(MAX_INDENT_LEVEL), spans.collect())
             }
             DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
-                let spans = spans.iter().map(|span| self.span(span));
+                let spans = spans.iter().map(|span| self.intern_span(span));
                 InternedBlock::Paragraph(0, spans.collect())
             }
             DocumentBlock::Heading(text) => {
-                InternedBlock::Paragraph(0, vec![self.text(text, TextStyle::BOLD)])
+                InternedBlock::Paragraph(0, vec![self.intern_text(text, TextStyle::BOLD)])
             }
             DocumentBlock::Table(content) => {
                 let rows = std::iter::once(&content.header).chain(&content.rows);
                 let rows = rows.map(|row| {
-                    let cells = row.iter().map(|cell| self.text(&cell.lines, cell.style));
+                    let cells = row
+                        .iter()
+                        .map(|cell| self.intern_text(&cell.lines, cell.style));
                     let cells = cells.collect();
                     self.lines.add(cells)
                 });
                 InternedBlock::Table(rows.collect())
             }
-            DocumentBlock::Item(_, content) => return self.part(content),
+            DocumentBlock::Item(_, content) => return self.intern_block(content),
             DocumentBlock::List(entries) => {
                 let blocks = entries.iter().map(|entry| {
-                    let term = self.text(&entry.term, TextStyle::BOLD);
-                    let text = self.text(&format!(" {}", entry.text), TextStyle::PLAIN);
+                    let term = self.intern_text(&entry.term, TextStyle::BOLD);
+                    let text = self.intern_text(&format!(" {}", entry.text), TextStyle::PLAIN);
                     let paragraph = InternedBlock::Paragraph(0, vec![term, text]);
                     self.blocks.add(paragraph)
                 });
                 return blocks.collect();
             }
-            DocumentBlock::Grid(content) => return self.grid(content),
-            DocumentBlock::Remark(content) => return self.parts(content),
+            DocumentBlock::Grid(content) => return self.intern_grid(content),
+            DocumentBlock::Remark(content) => return self.intern_blocks(content),
             DocumentBlock::Blank => return Vec::new(),
         };
         vec![self.blocks.add(part)]
     }
 
     /// Interns a grid as several tables, split at the blocks between its rows.
-    fn grid(&mut self, grid: &Grid) -> Vec<usize> {
+    fn intern_grid(&mut self, grid: &Grid) -> Vec<usize> {
         let heading: Vec<usize> = grid
             .heading
             .iter()
-            .map(|text| self.text(text, TextStyle::default()))
+            .map(|text| self.intern_text(text, TextStyle::default()))
             .collect();
         let heading = self.lines.add(heading);
         let (mut parts, mut rows) = (Vec::new(), vec![heading]);
         for row in &grid.rows {
             match row {
                 GridRow::Cells(cells) => {
-                    let cells = cells.iter().map(|cell| self.span(cell)).collect();
+                    let cells = cells.iter().map(|cell| self.intern_span(cell)).collect();
                     rows.push(self.lines.add(cells));
                 }
                 GridRow::Between(between) => {
@@ -342,7 +349,7 @@ impl DocumentInterner {
                         let rows = std::mem::replace(&mut rows, vec![heading]);
                         parts.push(self.blocks.add(InternedBlock::Table(rows)));
                     }
-                    parts.extend(self.part(between));
+                    parts.extend(self.intern_block(between));
                 }
             }
         }
@@ -352,9 +359,9 @@ impl DocumentInterner {
         parts
     }
 
-    fn text(&mut self, text: &str, style: TextStyle) -> usize {
+    fn intern_text(&mut self, text: &str, style: TextStyle) -> usize {
         let text = text.to_owned();
-        self.texts.add(match class(style) {
+        self.texts.add(match style_classes(style) {
             Some(class) => InternedText::Styled(text, class),
             None => InternedText::Plain(text),
         })
@@ -392,7 +399,7 @@ mod tests {
         }));
         let mut shared = DocumentInterner::default();
         shared.add(&document);
-        let data = serde_json::to_value(shared.data()).unwrap();
+        let data = serde_json::to_value(shared.into_documents()).unwrap();
         let texts = data["texts"].to_string();
         for text in [
             "term", "meaning", "heading", "remark", "column", "first", "between", "second",

@@ -20,6 +20,6 @@ pub(crate) fn write(value: &impl Serialize, out: &mut dyn Write) -> io::Result<(
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub(crate) fn text(value: &impl Serialize) -> io::Result<String> {
+pub(crate) fn to_pretty_string(value: &impl Serialize) -> io::Result<String> {
     Ok(serde_json::to_string_pretty(value)? + "\n")
 }

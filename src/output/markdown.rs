@@ -34,17 +34,19 @@ pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
                 margin = marker.len();
                 out.extend([marker, render_blocks(std::slice::from_ref(&**content))]);
             }
-            DocumentBlock::Heading(text) => out.extend(["## ", &escape(text), "\n"]),
+            DocumentBlock::Heading(text) => out.extend(["## ", &escape_paragraph(text), "\n"]),
             DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
                 let text: String = spans.iter().map(|span| span.text.as_str()).collect();
-                out.extend([&escape(&text), "\n"]);
+                out.extend([&escape_paragraph(&text), "\n"]);
             }
-            DocumentBlock::Paragraph(content) => out.extend([&escape(&content.text.text), "\n"]),
+            DocumentBlock::Paragraph(content) => {
+                out.extend([&escape_paragraph(&content.text.text), "\n"]);
+            }
             DocumentBlock::List(entries) => entries.iter().for_each(|entry| {
-                let text = if entry.sign {
-                    format!("`{}`: {}", entry.term, escape(&entry.text))
+                let text = if entry.is_symbol {
+                    format!("`{}`: {}", entry.term, escape_paragraph(&entry.text))
                 } else {
-                    escape(&format!("{}: {}", entry.term, entry.text))
+                    escape_paragraph(&format!("{}: {}", entry.term, entry.text))
                 };
                 out.extend(["- ", &text, "\n"]);
             }),
@@ -81,7 +83,7 @@ fn write_table(source: &DocumentTable, out: &mut String) {
 }
 
 /// Escapes all markup except single-backtick code spans.
-pub(crate) fn escape(text: &str) -> String {
+pub(crate) fn escape_paragraph(text: &str) -> String {
     let text = sanitize::escape_line(text);
     let text = text.trim();
     escape_markup(text, &find_code_spans(text), false)
@@ -255,7 +257,7 @@ pub(super) fn find_code_spans(text: &str) -> Vec<Range<usize>> {
         let run = text[start..].len() - text[start..].trim_start_matches('`').len();
         offset = start + run;
         let end = if run == 1 {
-            lone_backtick(&text[offset..])
+            find_lone_backtick(&text[offset..])
         } else {
             None
         };
@@ -268,7 +270,7 @@ pub(super) fn find_code_spans(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Finds the first backtick that is not part of a longer run.
-fn lone_backtick(text: &str) -> Option<usize> {
+fn find_lone_backtick(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     let is_backtick = |offset: usize| bytes.get(offset) == Some(&b'`');
     (0..bytes.len()).find(|offset| {
@@ -309,7 +311,7 @@ mod tests {
             "C:\\temp",
             "a < b & c",
         ] {
-            assert_eq!(escape(text).replace("\\>", ">"), text);
+            assert_eq!(escape_paragraph(text).replace("\\>", ">"), text);
         }
         assert_eq!(escape_cell("größe|groß"), "größe\\|groß");
         assert_eq!(escape_cell("a `b` c"), "a \\`b\\` c");
@@ -355,7 +357,7 @@ mod tests {
                 .collect();
             let text = text.trim();
             let seen = |text: &str| text.replace(['`', ' '], "");
-            let block = escape(text);
+            let block = escape_paragraph(text);
             for (form, markdown) in [
                 ("paragraph", block.clone()),
                 ("list", format!("- {block}")),

@@ -114,7 +114,7 @@ impl StyledText {
 
     /// Returns the display width in columns.
     pub(crate) fn width(&self) -> usize {
-        wrap::width(&self.text)
+        wrap::display_width(&self.text)
     }
 
     /// Creates a plain span, replacing line breaks with spaces.
@@ -263,7 +263,7 @@ pub(crate) struct DefinitionEntry {
     term: String,
     text: String,
     /// Whether the term is a legend symbol rather than a name from a manifest.
-    sign: bool,
+    is_symbol: bool,
 }
 
 impl DefinitionEntry {
@@ -273,13 +273,13 @@ impl DefinitionEntry {
         Self {
             term,
             text,
-            sign: false,
+            is_symbol: false,
         }
     }
 
     pub(crate) fn symbol(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         Self {
-            sign: true,
+            is_symbol: true,
             ..Self::name(term, text)
         }
     }
@@ -446,7 +446,7 @@ impl Document {
 
     /// Renders the document for a terminal.
     pub(crate) fn text(&self, options: TerminalOptions) -> String {
-        runner_commands::escape_runner_commands(terminal::text(&self.blocks, options))
+        runner_commands::escape_runner_commands(terminal::render_blocks(&self.blocks, options))
     }
 
     pub(crate) fn markdown(&self) -> String {

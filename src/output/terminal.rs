@@ -6,14 +6,14 @@ use comfy_table::{
 };
 use owo_colors::OwoColorize;
 
-use super::wrap::{LongWordPolicy, padded, width, wrap};
+use super::wrap::{LongWordPolicy, display_width, pad_to_width, wrap_text};
 use super::{
     Color, ColumnWidths, DefinitionEntry, DocumentBlock, DocumentTable, Paragraph, StyledText,
     TableCell, TerminalOptions, TextStyle,
 };
 
 /// Renders blocks as text.
-pub(super) fn text(blocks: &[DocumentBlock], options: TerminalOptions) -> String {
+pub(super) fn render_blocks(blocks: &[DocumentBlock], options: TerminalOptions) -> String {
     let mut out = String::new();
     for block in blocks {
         write_block(block, options, &mut out);
@@ -24,7 +24,7 @@ pub(super) fn text(blocks: &[DocumentBlock], options: TerminalOptions) -> String
 pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: &mut String) {
     match block {
         DocumentBlock::Heading(text) => {
-            for line in wrap(text, options.width, options.width, LongWordPolicy::Breaks) {
+            for line in wrap_text(text, options.width, options.width, LongWordPolicy::Split) {
                 write_line(0, &apply_style(&line, TextStyle::BOLD, options), out);
             }
         }
@@ -45,15 +45,19 @@ pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: 
 }
 
 fn write_paragraph(paragraph: &Paragraph, options: TerminalOptions, out: &mut String) {
-    let lead: usize = paragraph.lead.iter().map(|span| width(&span.text)).sum();
+    let lead: usize = paragraph
+        .lead
+        .iter()
+        .map(|span| display_width(&span.text))
+        .sum();
     let long = if paragraph.breaks {
-        LongWordPolicy::Breaks
+        LongWordPolicy::Split
     } else {
-        LongWordPolicy::RunsOver
+        LongWordPolicy::Overflow
     };
     let first = options.width.saturating_sub(paragraph.first + lead);
     let rest = options.width.saturating_sub(paragraph.rest);
-    let lines = wrap(&paragraph.text.text, first, rest, long);
+    let lines = wrap_text(&paragraph.text.text, first, rest, long);
     for (index, text) in lines.iter().enumerate() {
         let text = apply_style(text, paragraph.text.style, options);
         if index == 0 {
@@ -84,7 +88,7 @@ fn write_wrapped(spans: &[StyledText], hanging: usize, options: TerminalOptions,
     let indent = text.len() - text.trim_start().len() + hanging;
     let rest = options.width.saturating_sub(indent);
     let mut offset = 0;
-    for (line_index, part) in wrap(&text, options.width, rest, LongWordPolicy::RunsOver)
+    for (line_index, part) in wrap_text(&text, options.width, rest, LongWordPolicy::Overflow)
         .iter()
         .enumerate()
     {
@@ -162,20 +166,21 @@ fn ansi_style(style: TextStyle) -> owo_colors::Style {
 fn write_list(entries: &[DefinitionEntry], limit: usize, out: &mut String) {
     let longest = entries
         .iter()
-        .map(|entry| width(&entry.term))
+        .map(|entry| display_width(&entry.term))
         .max()
         .unwrap_or(0)
         .min(limit / 2);
     let available = limit.saturating_sub(longest + 3);
     for entry in entries {
-        let mut terms = wrap(&entry.term, longest, longest, LongWordPolicy::Breaks).into_iter();
-        let mut texts = wrap(&entry.text, available, available, LongWordPolicy::Breaks).into_iter();
+        let mut terms = wrap_text(&entry.term, longest, longest, LongWordPolicy::Split).into_iter();
+        let mut texts =
+            wrap_text(&entry.text, available, available, LongWordPolicy::Split).into_iter();
         loop {
             let (term, text) = match (terms.next(), texts.next()) {
                 (None, None) => break,
                 (term, text) => (term.unwrap_or_default(), text.unwrap_or_default()),
             };
-            let blank = " ".repeat(longest.saturating_sub(width(&term)));
+            let blank = " ".repeat(longest.saturating_sub(display_width(&term)));
             write_line(1, &format!("{term}{blank}  {text}"), out);
         }
     }
@@ -204,14 +209,14 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
         .header
         .iter()
         .skip(1)
-        .map(|cell| width(&cell.lines))
+        .map(|cell| display_width(&cell.lines))
         .max();
     let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
     for row in &table.rows {
         let texts = |cell: &TableCell, available: usize| -> Vec<String> {
             cell.lines
                 .lines()
-                .flat_map(|line| wrap(line, available, available, LongWordPolicy::RunsOver))
+                .flat_map(|line| wrap_text(line, available, available, LongWordPolicy::Overflow))
                 .map(|line| apply_style(&line, cell.style, options))
                 .collect()
         };
@@ -228,7 +233,7 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
                         } else {
                             ""
                         };
-                        write_line(first, &(padded(label, rest) + text), out);
+                        write_line(first, &(pad_to_width(label, rest) + text), out);
                     }
                     None => write_line(offset, text, out),
                 }
@@ -241,12 +246,14 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
     let is_fixed = matches!(source.widths, ColumnWidths::Fixed(_));
     let available = options.width.saturating_sub(source.indent);
     let fits = |needs: &[usize]| is_fixed || needs.iter().sum::<usize>() <= available;
-    let words = measure_columns(source, |line| line.split(' ').map(width).max().unwrap_or(0));
+    let words = measure_columns(source, |line| {
+        line.split(' ').map(display_width).max().unwrap_or(0)
+    });
     if !fits(&words) {
         return write_stacked(source, options, out);
     }
-    let wraps =
-        matches!(source.widths, ColumnWidths::Within) || !fits(&measure_columns(source, width));
+    let wraps = matches!(source.widths, ColumnWidths::Within)
+        || !fits(&measure_columns(source, display_width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
@@ -263,7 +270,7 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
             .set_width(if is_fixed {
                 u16::MAX
             } else {
-                columns(available)
+                clamp_width(available)
             });
     }
     let cells = |cells: &[TableCell]| {
@@ -279,11 +286,11 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
         if let ColumnWidths::Fixed(widths) = &source.widths
             && let Some(Some(width)) = widths.get(index)
         {
-            let width = columns(width + usize::from(source.padding.0 + source.padding.1));
+            let width = clamp_width(width + usize::from(source.padding.0 + source.padding.1));
             column.set_constraint(ColumnConstraint::Absolute(Width::Fixed(width)));
         } else if wraps && let Some(word) = words.get(index) {
             // Prevent breaks inside words.
-            let minimum = Width::Fixed(columns(*word));
+            let minimum = Width::Fixed(clamp_width(*word));
             column.set_constraint(ColumnConstraint::LowerBoundary(minimum));
         }
     }
@@ -293,7 +300,7 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
         .for_each(|line| write_line(source.indent, line, out));
 }
 
-fn columns(width: usize) -> u16 {
+fn clamp_width(width: usize) -> u16 {
     width.try_into().unwrap_or(u16::MAX)
 }
 

@@ -3,7 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 
 /// Returns the display width in columns.
-pub(crate) fn width(text: &str) -> usize {
+pub(crate) fn display_width(text: &str) -> usize {
     if text.is_ascii() {
         text.len()
     } else {
@@ -12,8 +12,11 @@ pub(crate) fn width(text: &str) -> usize {
 }
 
 /// Pads text with spaces to the given display width.
-pub(crate) fn padded(text: &str, columns: usize) -> String {
-    format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
+pub(crate) fn pad_to_width(text: &str, columns: usize) -> String {
+    format!(
+        "{text}{}",
+        " ".repeat(columns.saturating_sub(display_width(text)))
+    )
 }
 
 /// The characters after which a long word may break.
@@ -25,7 +28,7 @@ const MAX_UNBROKEN_WIDTH: usize = 24;
 /// punctuation. With `names`, punctuation is not a break point.
 pub(crate) fn min_wrap_width(text: &str, names: bool) -> usize {
     let pieces = text.split(' ').flat_map(|word| {
-        let is_long = |text: &str| width(text) > MAX_UNBROKEN_WIDTH;
+        let is_long = |text: &str| display_width(text) > MAX_UNBROKEN_WIDTH;
         let parts: Vec<&str> = if is_long(word) {
             word.split_inclusive('/').collect()
         } else {
@@ -39,21 +42,26 @@ pub(crate) fn min_wrap_width(text: &str, names: bool) -> usize {
             }
         })
     });
-    pieces.map(width).max().unwrap_or(0)
+    pieces.map(display_width).max().unwrap_or(0)
 }
 
 /// The treatment of a word that is longer than a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LongWordPolicy {
     /// Split it after slashes, then after other punctuation, then anywhere.
-    Breaks,
+    Split,
     /// Put it on its own line and let it overflow.
-    RunsOver,
+    Overflow,
 }
 
 /// Wraps text to `first` columns on the first line and `rest` on the others. Only trailing spaces
 /// are dropped.
-pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: LongWordPolicy) -> Vec<String> {
+pub(crate) fn wrap_text(
+    text: &str,
+    first: usize,
+    rest: usize,
+    long: LongWordPolicy,
+) -> Vec<String> {
     let mut lines = LineWrapper {
         done: Vec::new(),
         line: String::new(),
@@ -62,12 +70,12 @@ pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: LongWordPolicy) 
         long,
     };
     for word in text.split_inclusive(' ') {
-        if long == LongWordPolicy::RunsOver || width(word.trim_end()) <= lines.rest {
+        if long == LongWordPolicy::Overflow || display_width(word.trim_end()) <= lines.rest {
             lines.add(word);
             continue;
         }
         for part in word.split_inclusive('/') {
-            if width(part.trim_end()) <= lines.rest {
+            if display_width(part.trim_end()) <= lines.rest {
                 lines.add(part);
             } else {
                 part.split_inclusive(PUNCTUATION)
@@ -99,13 +107,15 @@ impl LineWrapper {
     }
 
     fn add(&mut self, piece: &str) {
-        if width(&self.line) + width(piece.trim_end()) > self.available() && !self.line.is_empty() {
+        if display_width(&self.line) + display_width(piece.trim_end()) > self.available()
+            && !self.line.is_empty()
+        {
             self.end();
         }
         // Only a piece that begins a line can be too long for it.
-        let is_long = self.long == LongWordPolicy::Breaks
+        let is_long = self.long == LongWordPolicy::Split
             && self.line.is_empty()
-            && width(piece.trim_end()) > self.available();
+            && display_width(piece.trim_end()) > self.available();
         let mut rest = piece;
         while let Some((line, remainder)) = rest
             .split_at_checked(fitting_prefix_len(rest, self.available()))
@@ -129,7 +139,7 @@ impl LineWrapper {
 fn fitting_prefix_len(text: &str, limit: usize) -> usize {
     let mut used = 0;
     for (offset, c) in text.char_indices() {
-        used += width(c.encode_utf8(&mut [0; 4]));
+        used += display_width(c.encode_utf8(&mut [0; 4]));
         if used > limit && offset > 0 {
             return offset;
         }
@@ -144,48 +154,51 @@ mod tests {
     #[test]
     fn lines_break_at_blanks_and_slashes() {
         assert_eq!(
-            wrap(
+            wrap_text(
                 "m5.large, m5.xlarge, and more",
                 12,
                 12,
-                LongWordPolicy::Breaks
+                LongWordPolicy::Split
             ),
             ["m5.large,", "m5.xlarge,", "and more"]
         );
         assert_eq!(
-            wrap("at 12:00, m5.xlarge", 9, 9, LongWordPolicy::Breaks),
+            wrap_text("at 12:00, m5.xlarge", 9, 9, LongWordPolicy::Split),
             ["at 12:00,", "m5.xlarge"]
         );
         assert_eq!(
-            wrap("memoryone-gardenlinux", 16, 16, LongWordPolicy::Breaks),
+            wrap_text("memoryone-gardenlinux", 16, 16, LongWordPolicy::Split),
             ["memoryone-", "gardenlinux"]
         );
         assert_eq!(
-            wrap(
+            wrap_text(
                 "projects/a-b/global/images/x-y-1.2",
                 14,
                 14,
-                LongWordPolicy::Breaks
+                LongWordPolicy::Split
             ),
             ["projects/a-b/", "global/images/", "x-y-1.2"]
         );
         assert_eq!(
-            wrap("abcdefghij", 4, 4, LongWordPolicy::Breaks),
+            wrap_text("abcdefghij", 4, 4, LongWordPolicy::Split),
             ["abcd", "efgh", "ij"]
         );
-        assert_eq!(wrap("", 4, 4, LongWordPolicy::Breaks), [""]);
-        assert_eq!(wrap("größe", 3, 3, LongWordPolicy::Breaks), ["grö", "ße"]);
+        assert_eq!(wrap_text("", 4, 4, LongWordPolicy::Split), [""]);
         assert_eq!(
-            wrap("漢字漢字", 5, 5, LongWordPolicy::Breaks),
+            wrap_text("größe", 3, 3, LongWordPolicy::Split),
+            ["grö", "ße"]
+        );
+        assert_eq!(
+            wrap_text("漢字漢字", 5, 5, LongWordPolicy::Split),
             ["漢字", "漢字"]
         );
-        assert_eq!(wrap("漢字", 1, 1, LongWordPolicy::Breaks), ["漢", "字"]);
+        assert_eq!(wrap_text("漢字", 1, 1, LongWordPolicy::Split), ["漢", "字"]);
     }
 
     /// Splitting a very long word must take linear time.
     #[test]
     fn words_of_megabytes_are_broken_at_once() {
-        let lines = wrap(&"x".repeat(4 << 20), 3, 4, LongWordPolicy::Breaks);
+        let lines = wrap_text(&"x".repeat(4 << 20), 3, 4, LongWordPolicy::Split);
         assert_eq!(
             (lines.len(), lines[0].as_str(), lines[1].as_str()),
             ((4 << 20) / 4 + 1, "xxx", "xxxx")
@@ -195,24 +208,24 @@ mod tests {
     #[test]
     fn long_words_run_over_where_they_are_to_be_copied() {
         assert_eq!(
-            wrap(
+            wrap_text(
                 "a-word-that-is-wider and more",
                 8,
                 12,
-                LongWordPolicy::RunsOver
+                LongWordPolicy::Overflow
             ),
             ["a-word-that-is-wider", "and more"]
         );
         assert_eq!(
-            wrap("aaaa bbbb cccc dddd", 4, 9, LongWordPolicy::RunsOver),
+            wrap_text("aaaa bbbb cccc dddd", 4, 9, LongWordPolicy::Overflow),
             ["aaaa", "bbbb cccc", "dddd"]
         );
         assert_eq!(
-            wrap("漢字 漢字 漢字", 9, 9, LongWordPolicy::RunsOver),
+            wrap_text("漢字 漢字 漢字", 9, 9, LongWordPolicy::Overflow),
             ["漢字 漢字", "漢字"],
             "columns, not characters"
         );
-        assert_eq!(wrap("", 20, 20, LongWordPolicy::RunsOver), [""]);
+        assert_eq!(wrap_text("", 20, 20, LongWordPolicy::Overflow), [""]);
     }
 
     #[test]

@@ -102,17 +102,17 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         new: (&Shoot<'a>, Cursor<'_>),
         catalog: &ProfileCatalog<'a>,
     ) -> Vec<Rejection<'a>> {
-        let mut rejections = self.decide(old, new, Some(catalog));
+        let mut rejections = self.list_rejections(old, new, Some(catalog));
         if !rejections.is_empty() {
             let ForecastSubject { item, shoot } = self.subject;
             let known = (self.manifest_errors)
-                .get_or_init(|| self.decide(shoot, (shoot, item.cursor()), None));
+                .get_or_init(|| self.list_rejections(shoot, (shoot, item.cursor()), None));
             rejections.retain(|rejection| !known.contains(rejection));
         }
         rejections
     }
 
-    fn decide(
+    fn list_rejections(
         &self,
         old: &Shoot<'a>,
         (new, manifest): (&Shoot<'a>, Cursor<'_>),

@@ -131,7 +131,7 @@ impl<'a> Forecaster<'_, 'a> {
             .transitions
             .get_or_init(|| self.list_transitions())
             .iter();
-        let (mut date, mut updates_left) = (None, self.maintenance.most_moves(&cluster));
+        let (mut date, mut updates_left) = (None, self.maintenance.max_update_windows(&cluster));
         loop {
             let at = date.map_or(self.start, just_after);
             let plan = self.maintenance.plan(&cluster, at);

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
 use crate::analysis::impact::causes::selection_causes;
-use crate::analysis::impact::compatibility::{MachineTypeGroup, is_own};
+use crate::analysis::impact::compatibility::{MachineTypeGroup, is_defined_locally};
 use crate::analysis::impact::revision::{select_flavor, version_key};
 use crate::analysis::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
@@ -25,12 +25,12 @@ struct ArtifactChange<'a> {
     moves: Vec<ArtifactReplacement<'a>>,
     places: (Option<Place>, Option<Place>),
     /// Why the provider image is now missing. The reason is the same in all these regions.
-    lost: Option<MissingArtifact>,
+    missing: Option<MissingArtifact>,
 }
 
 impl ArtifactChange<'_> {
     fn code(&self) -> Option<&'static str> {
-        self.lost.as_ref().map(|missing| missing.why.code())
+        self.missing.as_ref().map(|missing| missing.why.code())
     }
 }
 
@@ -43,7 +43,7 @@ struct ArtifactImpacts<'a> {
     /// Changes caused by selecting a different flavor. One impact covers several image versions.
     by_flavor: BTreeMap<FlavorChangeKey, Change<'a>>,
     /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
-    by_part: Vec<Change<'a>>,
+    by_provider_config: Vec<Change<'a>>,
 }
 
 pub(super) fn compare_artifacts<'a>(
@@ -74,7 +74,7 @@ pub(super) fn compare_artifacts<'a>(
             [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
         let entry = new.image_version(*index);
         let is_edited = version_key(entry) != version_key(old.image_version(*previous));
-        let (own, version_at) = (is_own(entry), new.place(entry.version().span));
+        let (own, version_at) = (is_defined_locally(entry), new.place(entry.version().span));
         // Groups machine types with the same `providerConfig` change.
         let mut by_replacement: BTreeMap<
             (Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool),
@@ -101,7 +101,7 @@ pub(super) fn compare_artifacts<'a>(
             );
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
-            for change in regional_changes((old, &was), (new, &is), &regions, version_at) {
+            for change in group_regional_changes((old, &was), (new, &is), &regions, version_at) {
                 let causes = causes.get_or_insert_with(|| {
                     let is_other_flavor = select_flavor(old, machine.old, *previous)
                         != select_flavor(new, machine.new, *index);
@@ -120,12 +120,12 @@ pub(super) fn compare_artifacts<'a>(
                         change,
                     );
                 } else if let Some(index) = by_replacement.get(&key) {
-                    collected.by_part[*index]
+                    collected.by_provider_config[*index]
                         .machine_types
                         .extend(machine.names.iter().copied());
                 } else {
-                    by_replacement.insert(key, collected.by_part.len());
-                    collected.by_part.push(artifact_impact(
+                    by_replacement.insert(key, collected.by_provider_config.len());
+                    collected.by_provider_config.push(build_artifact_change(
                         vec![ImpactCause::ChangedProviderPart],
                         machine,
                         (image, version),
@@ -135,7 +135,11 @@ pub(super) fn compare_artifacts<'a>(
             }
         }
     }
-    for mut impact in collected.by_flavor.into_values().chain(collected.by_part) {
+    for mut impact in collected
+        .by_flavor
+        .into_values()
+        .chain(collected.by_provider_config)
+    {
         let affected: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
         impact.regions = regions
             .iter()
@@ -157,7 +161,7 @@ impl<'a> ArtifactImpacts<'a> {
         match self.by_flavor.entry(key) {
             Entry::Vacant(entry) => {
                 let causes = entry.key().3.clone();
-                entry.insert(artifact_impact(causes, machine, version, change));
+                entry.insert(build_artifact_change(causes, machine, version, change));
             }
             Entry::Occupied(mut entry) => {
                 let edit = entry.get_mut();
@@ -172,13 +176,13 @@ impl<'a> ArtifactImpacts<'a> {
     }
 }
 
-fn artifact_impact<'a>(
+fn build_artifact_change<'a>(
     causes: Vec<ImpactCause>,
     machine: &MachineTypeGroup<'a>,
     version: (&'a str, &'a str),
     change: ArtifactChange<'a>,
 ) -> Change<'a> {
-    let detail = match change.lost {
+    let detail = match change.missing {
         Some(missing) => ImpactDetail::NoArtifact(missing, change.moves),
         None => ImpactDetail::Artifact(change.moves),
     };
@@ -191,7 +195,7 @@ fn artifact_impact<'a>(
 
 /// Groups the regional differences into replaced provider images, and missing ones by reason.
 /// `version` is the location of the image version in the new revision.
-fn regional_changes<'a>(
+fn group_regional_changes<'a>(
     (old, was): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
     (new, is): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
     regions: &[&'a str],
@@ -211,7 +215,7 @@ fn regional_changes<'a>(
             .or_insert_with(|| ArtifactChange {
                 moves: Vec::new(),
                 places: (None, None),
-                lost: missing
+                missing: missing
                     .cloned()
                     .zip(new.catalog.as_ref())
                     .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),

@@ -1,7 +1,9 @@
 //! Explains why a different version is selected. The versions involved are examined first, and the
 //! other candidates only if those are unchanged.
 
-use crate::analysis::impact::revision::{listed_by, machine_key, select_flavor, version_key};
+use crate::analysis::impact::revision::{
+    attribute_listing, machine_key, select_flavor, version_key,
+};
 use crate::analysis::impact::{ImpactCause, ProfileRevision};
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
 use crate::base::model::lifecycle::CurrentClassification;
@@ -33,10 +35,10 @@ impl ProfileComparison<'_, '_> {
     fn kubernetes_version_cause(self, name: &str) -> Option<ImpactCause> {
         match (self.old.kubernetes.get(name), self.new.kubernetes.get(name)) {
             (Some(before), Some(after)) => {
-                (self.state(before) != self.state(after)).then_some(ImpactCause::ChangedDates)
+                (self.classify(before) != self.classify(after)).then_some(ImpactCause::ChangedDates)
             }
             (None, None) => None,
-            (Some(version), None) | (None, Some(version)) => Some(listed_by(version)),
+            (Some(version), None) | (None, Some(version)) => Some(attribute_listing(version)),
         }
     }
 
@@ -47,7 +49,7 @@ impl ProfileComparison<'_, '_> {
         machine_type: Option<&str>,
         affected: &[(&str, &str)],
     ) -> Vec<ImpactCause> {
-        let mut causes = self.strategy(image);
+        let mut causes = self.strategy_causes(image);
         causes.extend(self.version_causes(affected.iter().copied(), machine_type, true));
         if causes.is_empty() {
             causes = self.image_causes(image, machine_type, true);
@@ -96,7 +98,7 @@ impl ProfileComparison<'_, '_> {
         causes
     }
 
-    fn strategy(self, image: &str) -> Vec<ImpactCause> {
+    fn strategy_causes(self, image: &str) -> Vec<ImpactCause> {
         let strategy_in = |revision: &ProfileRevision<'_>| {
             let mut images = revision.spec().machine_images.iter();
             let entry = images.find(|entry| *entry.name == image);
@@ -120,17 +122,17 @@ impl ProfileComparison<'_, '_> {
             (Some(before), Some(after)) => (before, after),
             (None, None) => return,
             (Some(index), None) => {
-                return causes.push(listed_by(&self.old.image_version(index).expirable));
+                return causes.push(attribute_listing(&self.old.image_version(index).expirable));
             }
             (None, Some(index)) => {
-                return causes.push(listed_by(&self.new.image_version(index).expirable));
+                return causes.push(attribute_listing(&self.new.image_version(index).expirable));
             }
         };
         let (was, is) = (
             self.old.image_version(before),
             self.new.image_version(after),
         );
-        if self.state(&was.expirable) != self.state(&is.expirable) {
+        if self.classify(&was.expirable) != self.classify(&is.expirable) {
             causes.push(ImpactCause::ChangedDates);
         }
         if checks_requirements && image_requirements(was) != image_requirements(is) {
@@ -156,7 +158,7 @@ impl ProfileComparison<'_, '_> {
         }
     }
 
-    fn state<'t>(self, version: &ExpirableVersion<'t>) -> CurrentClassification<'t> {
+    fn classify<'t>(self, version: &ExpirableVersion<'t>) -> CurrentClassification<'t> {
         version.classification_at(self.now)
     }
 }

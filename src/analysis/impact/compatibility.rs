@@ -107,7 +107,12 @@ fn group_image_versions<'a>(
         let before = &old.matcher.versions()[previous];
         let after = &new.matcher.versions()[index];
         let keys = [before.version, after.version].map(version_key);
-        let key = (before.class, after.class, keys, is_own(after.version));
+        let key = (
+            before.class,
+            after.class,
+            keys,
+            is_defined_locally(after.version),
+        );
         Some((key, (name, previous, index)))
     });
     let groups = group_by_key(keyed).into_iter();
@@ -122,7 +127,7 @@ fn group_image_versions<'a>(
 }
 
 /// Whether the profile defines a version itself, rather than inheriting it.
-pub(super) fn is_own(version: &MachineImageVersion<'_>) -> bool {
+pub(super) fn is_defined_locally(version: &MachineImageVersion<'_>) -> bool {
     !version.version().span.is_elsewhere()
 }
 
@@ -163,7 +168,7 @@ fn compare_pair<'a>(
                   entry: &MachineImageVersion<'a>,
                   other: &MachineImageVersion<'a>| {
         let span = if version.changed {
-            revision.provided_at(entry, other)
+            revision.locate_derived_flavor(entry, other)
         } else if machine.changed {
             Some(revision.machine_type(machine_index).name.span)
         } else {

@@ -36,14 +36,14 @@ pub(super) fn compare_entries<'a>(
     );
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
-            let mut change = entry_impact(ImpactDetail::Removed, *key);
+            let mut change = build_entry_change(ImpactDetail::Removed, *key);
             change.old = old.place(*span);
             changes.push(change);
         }
     }
     for (key, (span, version)) in &after {
         let Some((span_before, before)) = before.get(key) else {
-            let mut change = entry_impact(ImpactDetail::Added, *key);
+            let mut change = build_entry_change(ImpactDetail::Added, *key);
             change.new = new.place(*span);
             change.after = version.map(|version| describe_lifecycle(version, now));
             changes.push(change);
@@ -55,12 +55,12 @@ pub(super) fn compare_entries<'a>(
                 describe_lifecycle(after, now),
             );
             if was != is {
-                let mut change = entry_impact(ImpactDetail::Classification, *key);
+                let mut change = build_entry_change(ImpactDetail::Classification, *key);
                 change.causes = vec![ImpactCause::ChangedDates];
                 (change.before, change.after) = (Some(was), Some(is));
                 (change.old, change.new) = (
-                    old.place(date_span(*span_before, before)),
-                    new.place(date_span(*span, after)),
+                    old.place(locate_dates(*span_before, before)),
+                    new.place(locate_dates(*span, after)),
                 );
                 changes.push(change);
             }
@@ -69,7 +69,7 @@ pub(super) fn compare_entries<'a>(
     compare_capabilities(old, new, vocabulary, changes);
 }
 
-fn entry_impact<'a>(
+fn build_entry_change<'a>(
     detail: ImpactDetail<'a>,
     (list, (image, name)): (ImpactEntryKind, (&'a str, &'a str)),
 ) -> Change<'a> {
@@ -128,7 +128,7 @@ fn index_entries<'p, 'a>(
 
 /// The location of a version's dates. If a NamespacedCloudProfile overrides only the date, that is
 /// in its own file.
-fn date_span(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
+fn locate_dates(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     let date = &version.expiration_date;
     let own = version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
     if own { date.span } else { version_at }
@@ -167,7 +167,7 @@ fn compare_capabilities<'a>(
     if causes.is_empty() {
         return;
     }
-    let mut change = capabilities_impact(old, new, &causes);
+    let mut change = build_capabilities_change(old, new, &causes);
     if causes.contains(&ImpactCause::AddedValue) {
         // A flavor or machine type that omits a capability supports its new values implicitly.
         let gains_value = |definition: &&CapabilityDefinition<'a>| {
@@ -217,7 +217,7 @@ pub(super) fn report_reordering<'a>(
     if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
     }
-    let mut change = capabilities_impact(old, new, &[ImpactCause::ReorderedVocabulary]);
+    let mut change = build_capabilities_change(old, new, &[ImpactCause::ReorderedVocabulary]);
     let (mut machine_types, mut images) = (BTreeSet::new(), BTreeSet::new());
     for other in changes
         .iter()
@@ -231,7 +231,7 @@ pub(super) fn report_reordering<'a>(
     changes.push(change);
 }
 
-fn capabilities_impact<'a>(
+fn build_capabilities_change<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],

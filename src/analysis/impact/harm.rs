@@ -23,7 +23,7 @@ pub(crate) fn classify_changes(changes: &mut [Change<'_>], is_shoot: bool) {
 }
 
 /// Returns the harm that a change would do to any Shoot that uses its entry.
-pub(crate) fn potential_risk(change: &Change<'_>) -> Option<Risk> {
+pub(crate) fn find_potential_risk(change: &Change<'_>) -> Option<Risk> {
     let (kind, date) = match change.kind() {
         ImpactKind::Removed if change.list() == Some(ImpactEntryKind::MachineType) => {
             (RiskKind::Unavailable, Time::MIN)

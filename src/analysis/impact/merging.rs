@@ -16,8 +16,8 @@ struct ImpactMergeKey<'a> {
     causes: Vec<ImpactCause>,
     entry: Option<ImpactEntry<'a>>,
     outcome: (Option<ChangeValue>, Option<ChangeValue>),
-    stuck: Option<MissingUpgradePath<'a>>,
-    refusal: (Option<RejectionScope>, Option<&'static str>),
+    missing_upgrade_path: Option<MissingUpgradePath<'a>>,
+    rejection: (Option<RejectionScope>, Option<&'static str>),
     machine_types: Vec<&'a str>,
     images: Vec<(&'a str, &'a str)>,
     artifacts: Vec<ArtifactReplacement<'a>>,
@@ -32,8 +32,8 @@ fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
         causes: change.causes.clone(),
         entry: change.entry.clone(),
         outcome: (change.before.clone(), change.after.clone()),
-        stuck: change.missing_upgrade_path().cloned(),
-        refusal: (
+        missing_upgrade_path: change.missing_upgrade_path().cloned(),
+        rejection: (
             change.rejection_scope(),
             change.missing().map(|missing| missing.why.code()),
         ),
@@ -68,7 +68,7 @@ type TypeNames<'a> = (BTreeSet<&'a str>, BTreeSet<&'a str>);
 
 #[derive(Default)]
 pub(crate) struct ChangeMerger<'a> {
-    all: Vec<Change<'a>>,
+    changes: Vec<Change<'a>>,
     by_key: BTreeMap<ImpactMergeKey<'a>, usize>,
     /// The entries of NamespacedCloudProfiles that reordered capabilities affect.
     machine_types: BTreeSet<&'a str>,
@@ -83,7 +83,7 @@ impl<'a> ChangeMerger<'a> {
             by_key.entry(merge_key(change)).or_insert(index);
         }
         Self {
-            all: changes,
+            changes,
             by_key,
             ..Self::default()
         }
@@ -91,7 +91,11 @@ impl<'a> ChangeMerger<'a> {
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
     /// its `own` entries remain in `child`.
-    pub(crate) fn take(&mut self, child: &mut Vec<Change<'a>>, own: impl Fn(&Change<'a>) -> bool) {
+    pub(crate) fn take_inherited(
+        &mut self,
+        child: &mut Vec<Change<'a>>,
+        own: impl Fn(&Change<'a>) -> bool,
+    ) {
         for change in std::mem::take(child) {
             let Some(change) = self.add_if(change, is_per_pool) else {
                 continue;
@@ -123,7 +127,7 @@ impl<'a> ChangeMerger<'a> {
         match self
             .by_key
             .get(&key)
-            .and_then(|index| self.all.get_mut(*index))
+            .and_then(|index| self.changes.get_mut(*index))
         {
             Some(known) => {
                 if is_per_pool(known) {
@@ -136,8 +140,8 @@ impl<'a> ChangeMerger<'a> {
                 None
             }
             None if may_add(&change) => {
-                self.by_key.insert(key, self.all.len());
-                self.all.push(change);
+                self.by_key.insert(key, self.changes.len());
+                self.changes.push(change);
                 None
             }
             None => Some(change),
@@ -145,8 +149,8 @@ impl<'a> ChangeMerger<'a> {
     }
 
     /// Returns the merged impacts in report order.
-    pub(crate) fn done(mut self) -> Vec<Change<'a>> {
-        for change in &mut self.all {
+    pub(crate) fn finish(mut self) -> Vec<Change<'a>> {
+        for change in &mut self.changes {
             if is_per_pool(change) {
                 deduplicate_names(change);
             } else if change.kind() == ImpactKind::Vocabulary
@@ -159,10 +163,10 @@ impl<'a> ChangeMerger<'a> {
                 change.images.extend(&self.images);
             }
         }
-        let mut changes: Vec<Change<'a>> = Vec::with_capacity(self.all.len());
+        let mut changes: Vec<Change<'a>> = Vec::with_capacity(self.changes.len());
         // Groups image versions that become incompatible with the same machine types.
         let mut by_incompatibility: BTreeMap<IncompatibilityKey<'a>, usize> = BTreeMap::new();
-        for change in self.all {
+        for change in self.changes {
             if change.kind() == ImpactKind::Impossible && change.entry.is_none() {
                 let index = *by_incompatibility
                     .entry((
@@ -181,7 +185,7 @@ impl<'a> ChangeMerger<'a> {
             changes.push(change);
         }
         merge_removals(&mut changes);
-        sort_impacts(&mut changes);
+        sort_changes(&mut changes);
         changes
     }
 }
@@ -208,7 +212,7 @@ fn sort_names(change: &mut Change<'_>) {
 }
 
 /// Lists the regions of affected worker pools first.
-fn in_use_first(change: &mut Change<'_>) {
+fn list_used_regions_first(change: &mut Change<'_>) {
     let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
     if change.regions.len() > 1 && !used.is_empty() {
         change.regions.sort_by_key(|region| !used.contains(region));
@@ -273,7 +277,7 @@ fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.
-pub(super) fn sort_impacts(changes: &mut [Change<'_>]) {
+pub(super) fn sort_changes(changes: &mut [Change<'_>]) {
     let by_entry = |a: &Change<'_>, b: &Change<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => a
             .list
@@ -288,7 +292,7 @@ pub(super) fn sort_impacts(changes: &mut [Change<'_>]) {
     });
     for change in changes {
         sort_names(change);
-        in_use_first(change);
+        list_used_regions_first(change);
         change.pools.sort_by(AffectedPool::compare_by_name);
         // A pool can be affected through both its machine type and its volume type.
         change.pools.dedup();

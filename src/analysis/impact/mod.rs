@@ -426,7 +426,7 @@ pub(crate) fn profile_changes<'a>(
     now: Time,
 ) -> (Vec<Change<'a>>, Vec<ShootRisk<'a>>) {
     let mut changes = Vec::new();
-    let vocabulary = revision::vocabulary_causes(old, new);
+    let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison {
         old,
         new,
@@ -441,7 +441,7 @@ pub(crate) fn profile_changes<'a>(
     let risks = pools::compare_pools(comparison, users, &mut changes);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
-    merging::sort_impacts(&mut changes);
+    merging::sort_changes(&mut changes);
     (changes, risks)
 }
 

@@ -10,7 +10,7 @@ use crate::analysis::impact::properties::ZONE_PINNING;
 use crate::analysis::impact::rejections::{
     add_failing_updates, add_invalid_pools, add_later_dead_ends, version_entry,
 };
-use crate::analysis::impact::revision::missing_artifact;
+use crate::analysis::impact::revision::find_missing_artifact;
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
@@ -179,7 +179,7 @@ pub(super) fn compare_pools<'a>(
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
     {
-        let Some((stored, changed)) = user.stored(comparison.old, comparison.new) else {
+        let Some((stored, changed)) = user.apply_defaults(comparison.old, comparison.new) else {
             continue;
         };
         let whole = AffectedPool::whole(user.new);
@@ -227,7 +227,7 @@ pub(super) fn compare_pools<'a>(
             }
         }
     }
-    changes.extend(merger.done());
+    changes.extend(merger.finish());
     collect_risks(&regressions, comparison.new)
 }
 
@@ -274,14 +274,18 @@ fn compare_maintenance<'a>(
     };
     let [before, after] =
         sides.map(|revision| revision.maintenance.images(cluster, comparison.now));
-    let (was, is) = (image_window(&before), image_window(&after));
+    let (was, is) = (
+        describe_image_window(&before),
+        describe_image_window(&after),
+    );
     let targets = [&was, &is].map(|window| window.as_ref()?.target());
     // Whether the target has a provider image depends on the region.
     let mut by_artifact: BTreeMap<Option<&'static str>, Change<'a>> = BTreeMap::new();
     let mut by_region: BTreeMap<&'a str, (Option<MissingArtifact>, bool)> = BTreeMap::new();
     for user in users {
         let (missing, is_changed) = by_region.entry(user.region).or_insert_with(|| {
-            let missing = |revision, target| missing_artifact(revision, pool, target, user.region);
+            let missing =
+                |revision, target| find_missing_artifact(revision, pool, target, user.region);
             let target_missing = missing(comparison.new, targets[1]);
             let is_changed = was != is
                 || target_missing.is_some() && missing(comparison.old, targets[0]).is_none();
@@ -347,7 +351,7 @@ fn compare_control_plane<'a>(
 ) -> Option<Change<'a>> {
     let plans = [comparison.old, comparison.new]
         .map(|revision| revision.maintenance.plan(cluster, comparison.now));
-    let [was, is] = plans.each_ref().map(kubernetes_window);
+    let [was, is] = plans.each_ref().map(describe_kubernetes_window);
     if was == is {
         return None;
     }
@@ -362,12 +366,12 @@ fn compare_control_plane<'a>(
 }
 
 /// The result of a window for the control plane, or `None` for no update.
-pub(super) fn kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<ChangeValue> {
+pub(super) fn describe_kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<ChangeValue> {
     describe_outcome(&plan.kubernetes.outcome)
 }
 
 /// The result of a window for the image of a single pool.
-pub(super) fn image_window(
+pub(super) fn describe_image_window(
     images: &Result<Vec<ImageStep<'_>>, ImagesFault>,
 ) -> Option<ChangeValue> {
     match images {

@@ -231,8 +231,8 @@ fn compare_availability<'a>(
     // A type that is added or removed does not become available or unavailable.
     let lists = |zone: &Zone<'a>| {
         let (mut machines, mut volumes) = (
-            names(&zone.unavailable_machine_types),
-            names(&zone.unavailable_volume_types),
+            collect_names(&zone.unavailable_machine_types),
+            collect_names(&zone.unavailable_volume_types),
         );
         machines.retain(|name| old.machines.contains_key(name) == new.machines.contains_key(name));
         volumes.retain(|name| {
@@ -289,6 +289,6 @@ fn compare_availability<'a>(
     }
 }
 
-fn names<'a>(list: &[Spanned<&'a str>]) -> BTreeSet<&'a str> {
+fn collect_names<'a>(list: &[Spanned<&'a str>]) -> BTreeSet<&'a str> {
     list.iter().map(|name| name.value).collect()
 }

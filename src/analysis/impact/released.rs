@@ -47,14 +47,15 @@ impl<'a> ImpactMerger<'a> {
     /// its `own` entries remain in `child`.
     pub fn take(&mut self, child: &mut Vec<Impact<'a>>, own: impl Fn(&Impact<'a>) -> bool) {
         let mut changes = child.drain(..).map(Change::from).collect();
-        self.0.take(&mut changes, |change| own(&change.to_impact()));
+        self.0
+            .take_inherited(&mut changes, |change| own(&change.to_impact()));
         *child = to_impacts(&changes);
     }
 
     /// Returns the merged impacts in report order.
     #[must_use]
     pub fn done(self) -> Vec<Impact<'a>> {
-        to_impacts(&self.0.done())
+        to_impacts(&self.0.finish())
     }
 }
 

@@ -77,7 +77,7 @@ impl<'a> ProfileRevision<'a> {
 
     /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`
     /// lacks.
-    pub(super) fn provided_at(
+    pub(super) fn locate_derived_flavor(
         &self,
         version: &MachineImageVersion<'_>,
         other: &MachineImageVersion<'_>,
@@ -98,7 +98,9 @@ impl<'a> ProfileRevision<'a> {
         cause: ImpactCause,
     ) -> ImpactCause {
         match cause {
-            ImpactCause::ChangedFlavors if self.provided_at(version, version).is_some() => {
+            ImpactCause::ChangedFlavors
+                if self.locate_derived_flavor(version, version).is_some() =>
+            {
                 ImpactCause::ChangedProviderPart
             }
             other => other,
@@ -120,7 +122,7 @@ impl<'a> ProfileRevision<'a> {
 }
 
 /// Attributes an added or removed version to the profile or to its parent.
-pub(super) fn listed_by(version: &ExpirableVersion<'_>) -> ImpactCause {
+pub(super) fn attribute_listing(version: &ExpirableVersion<'_>) -> ImpactCause {
     if version.version.span.is_elsewhere() {
         ImpactCause::ChangedParent
     } else {
@@ -147,7 +149,7 @@ pub(super) fn version_key<'a>(
 }
 
 /// Classifies the changes to `machineCapabilities`.
-pub(super) fn vocabulary_causes(
+pub(super) fn classify_capability_changes(
     old: &ProfileRevision<'_>,
     new: &ProfileRevision<'_>,
 ) -> Vec<ImpactCause> {
@@ -201,7 +203,7 @@ pub(super) fn select_flavor(
 }
 
 /// Why there is no provider image for the `target` version of a pool, if that is certain.
-pub(super) fn missing_artifact<'a>(
+pub(super) fn find_missing_artifact<'a>(
     revision: &ProfileRevision<'a>,
     pool: &MaintainedPool<'a>,
     target: Option<&str>,

@@ -85,8 +85,8 @@ pub(super) fn compare_upgrade_paths<'a>(
         return;
     }
     let (before, after) = (
-        dead_ends(old, comparison.now),
-        dead_ends(new, comparison.now),
+        find_dead_ends(old, comparison.now),
+        find_dead_ends(new, comparison.now),
     );
     let shared: Vec<&'a str> = new
         .kubernetes
@@ -245,7 +245,7 @@ fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'
     (version.classification_at(Time::MIN), version.transitions())
 }
 
-fn dead_ends<'a>(
+fn find_dead_ends<'a>(
     revision: &ProfileRevision<'a>,
     now: Time,
 ) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {

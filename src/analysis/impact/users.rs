@@ -58,7 +58,7 @@ pub struct ReferencingShoot<'a> {
 
 impl<'a> ReferencingShoot<'a> {
     /// Defaults the old revision and, if the Shoot changes, the new one.
-    pub(super) fn stored(
+    pub(super) fn apply_defaults(
         &self,
         old: &ProfileRevision<'a>,
         new: &ProfileRevision<'a>,

@@ -54,7 +54,7 @@ impl<'t> Landscape<'t> {
             }
             if !same.is_empty() {
                 replaced.extend(same);
-            } else if let Some(only) = self.copy_of(sides, position, &users) {
+            } else if let Some(only) = self.find_only_copy(sides, position, &users) {
                 replaced.insert(only);
                 let file = self.items[only].file;
                 for item in sides.iter().flatten() {
@@ -74,7 +74,7 @@ impl<'t> Landscape<'t> {
     }
 
     /// The only candidate that is an exact copy of one of the compared objects.
-    fn copy_of(
+    fn find_only_copy(
         &self,
         sides: &ComparedObjects<'_, '_>,
         candidates: &[usize],

@@ -13,7 +13,7 @@ pub fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<Fi
         .iter()
         .any(|problem| matches!(problem.kind, ProblemKind::DuplicateKey { .. }))
     {
-        visit(&document.tree, object, &Path::ROOT, &mut fields);
+        find_overwritten_fields(&document.tree, object, &Path::ROOT, &mut fields);
     }
     fields
 }
@@ -23,16 +23,21 @@ fn is_alias(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.target(node) != node
 }
 
-fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, fields: &mut Vec<FieldPath>) {
+fn find_overwritten_fields(
+    tree: &Tree<'_>,
+    node: NodeId,
+    path: &Path<'_>,
+    fields: &mut Vec<FieldPath>,
+) {
     if is_alias(tree, node) {
         return;
     }
     for (index, item) in tree.items(node).iter().enumerate() {
-        visit(tree, *item, &path.index(index), fields);
+        find_overwritten_fields(tree, *item, &path.index(index), fields);
     }
     for overwritten in tree.replaced(node) {
         if let Some(kept) = tree.get(node, tree.key(overwritten.key)) {
-            collect_lost_fields(
+            collect_missing_fields(
                 tree,
                 overwritten.value,
                 kept.value,
@@ -42,12 +47,12 @@ fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, fields: &mut Vec<FieldP
         }
     }
     for entry in tree.entries(node) {
-        visit(tree, entry.value, &path.field(tree.key(entry.key)), fields);
+        find_overwritten_fields(tree, entry.value, &path.field(tree.key(entry.key)), fields);
     }
 }
 
 /// Collects the fields that an overwritten value has and its replacement lacks.
-fn collect_lost_fields(
+fn collect_missing_fields(
     tree: &Tree<'_>,
     overwritten: NodeId,
     kept: NodeId,
@@ -61,7 +66,9 @@ fn collect_lost_fields(
             for entry in tree.entries(overwritten) {
                 let path = path.field(tree.key(entry.key));
                 match tree.get(kept, tree.key(entry.key)) {
-                    Some(kept) => collect_lost_fields(tree, entry.value, kept.value, &path, fields),
+                    Some(kept) => {
+                        collect_missing_fields(tree, entry.value, kept.value, &path, fields);
+                    }
                     None => fields.push(path.into()),
                 }
             }

@@ -125,7 +125,7 @@ pub(super) fn find_directive(
 }
 
 /// Drops the unknown-field errors that directives cause.
-pub(super) fn without_directives(problems: &mut Vec<ShapeProblem>) {
+pub(super) fn remove_directive_problems(problems: &mut Vec<ShapeProblem>) {
     problems.retain(|problem| !matches!(&problem.kind, ShapeKind::UnknownField { name, .. } if is_directive(name)));
 }
 

@@ -22,7 +22,7 @@ use std::sync::{Arc, OnceLock};
 use crate::analysis::landscape::kustomize::PatchEvidence;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::separators::MissingSeparator;
-use crate::analysis::landscape::templates::{find_template, is_broken, marker_in};
+use crate::analysis::landscape::templates::{find_marker, find_template, is_broken};
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::base::config::Preview;
 use crate::base::finding::Subject;
@@ -183,7 +183,7 @@ pub struct Landscape<'t> {
     /// Whether an unreadable document may contain an object, or an object's name is unreadable.
     pub hides_objects: bool,
     /// Whether a document is so broken or heavily templated that even its kind is unknown.
-    hides_texts: bool,
+    has_unknown_documents: bool,
     /// Whether something other than the unreadable name of a Shoot sets `hides_objects`.
     hides_documents: bool,
     /// Whether the name of a Shoot is unreadable.
@@ -225,7 +225,7 @@ impl<'t> DecodedObject<'t> {
         }
         let mut problems = check_shape(self.document, &self.object, preview);
         if self.patch.is_some() {
-            kustomize::without_directives(&mut problems);
+            kustomize::remove_directive_problems(&mut problems);
         }
         problems.retain(|problem| may_be_newer_field(self.object.kind, problem));
         problems
@@ -384,7 +384,7 @@ impl ParsedFile<'_> {
         self.template.is_some_and(|template| template.broken)
             && is_broken(document)
             && !self.strangers.contains(&document.index)
-            && marker_in(self.text, document).is_some()
+            && find_marker(self.text, document).is_some()
     }
 }
 
@@ -457,7 +457,7 @@ impl<'t> Landscape<'t> {
             landscape.lists.append(&mut part.lists);
             landscape.patches.append(&mut part.patches);
             landscape.hides_objects |= part.hides_objects;
-            landscape.hides_texts |= part.hides_texts;
+            landscape.has_unknown_documents |= part.has_unknown_documents;
             landscape.hides_documents |= part.hides_documents;
             landscape.hides_shoot_names |= part.hides_shoot_names;
         }
@@ -486,7 +486,9 @@ impl<'t> Landscape<'t> {
     /// a misspelled kind.
     #[must_use]
     pub fn hides_users(&self) -> bool {
-        self.hides_objects || self.hides_texts || self.others.iter().any(OtherDocument::may_be_ours)
+        self.hides_objects
+            || self.has_unknown_documents
+            || self.others.iter().any(OtherDocument::may_be_ours)
     }
 
     /// Whether a profile may have been missed.
@@ -519,7 +521,7 @@ impl<'t> Landscape<'t> {
             self.others.push(other(OtherKind::Foreign(unread)));
         }
         let units = object::classify_document(&document.tree, file.text);
-        self.hides_texts |= has_unknown_content(document, file, &units);
+        self.has_unknown_documents |= has_unknown_content(document, file, &units);
         let is_hidden =
             hides_object(document, file, &units) || file.lost_manifest(document).is_some();
         self.hides_objects |= is_hidden;
@@ -676,7 +678,7 @@ fn decode_object<'t>(
 ) -> DecodedObject<'t> {
     let mut shape = check_shape(document, &object, preview);
     if patch.is_some() {
-        kustomize::without_directives(&mut shape);
+        kustomize::remove_directive_problems(&mut shape);
     }
     let cursor = Cursor::new(&document.tree, file.text, object.node);
     release_fields::adjust_problems(
@@ -692,7 +694,7 @@ fn decode_object<'t>(
         shape.retain(|problem| !may_be_newer_field(object.kind, problem));
     }
     let body = ObjectSpec::read(object.kind, cursor);
-    let rejected = RejectedFields::of(&shape);
+    let rejected = RejectedFields::from_problems(&shape);
     let unread = UnreadableFields::new(document, object.node, &shape, file.template.is_some());
     DecodedObject {
         file: file.file,

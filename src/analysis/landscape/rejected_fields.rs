@@ -15,7 +15,7 @@ impl RejectedFields {
     /// The empty set.
     pub const NOTHING: Self = Self(BTreeSet::new());
 
-    pub(super) fn of<'p>(problems: impl IntoIterator<Item = &'p ShapeProblem>) -> Self {
+    pub(super) fn from_problems<'p>(problems: impl IntoIterator<Item = &'p ShapeProblem>) -> Self {
         let paths = problems.into_iter().map(|problem| problem.field.clone());
         Self(paths.collect())
     }
@@ -105,10 +105,15 @@ pub use self::RejectedFields as Refused;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::model::path::read;
+    use crate::base::model::path::parse_printed_path;
 
     fn refused(fields: &[&str]) -> RejectedFields {
-        RejectedFields(fields.iter().map(|field| read(field)).collect())
+        RejectedFields(
+            fields
+                .iter()
+                .map(|field| parse_printed_path(field))
+                .collect(),
+        )
     }
 
     #[test]
@@ -123,10 +128,10 @@ mod tests {
         );
         assert!(paths.has(&spec.field("c")) && !paths.has(&list));
         assert!(
-            paths.covers(read("spec.a[1].b[0].c").steps())
-                && paths.covers(read("spec.c").steps())
-                && !paths.covers(read("spec.cd").steps())
-                && !paths.covers(read("spec.a[1]").steps())
+            paths.covers(parse_printed_path("spec.a[1].b[0].c").steps())
+                && paths.covers(parse_printed_path("spec.c").steps())
+                && !paths.covers(parse_printed_path("spec.cd").steps())
+                && !paths.covers(parse_printed_path("spec.a[1]").steps())
         );
     }
 

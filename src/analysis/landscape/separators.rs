@@ -25,9 +25,12 @@ pub fn find_missing_separator(document: &YamlDocument<'_>, text: &str) -> Option
         let from = problem.span.start as usize;
         match problem.kind {
             // A `kind` that is indented further than the ignored content is a nested field.
-            ProblemKind::IgnoredContent => {
-                find_manifest_key(text, from, problem.span.end as usize, column(text, from))
-            }
+            ProblemKind::IgnoredContent => find_manifest_key(
+                text,
+                from,
+                problem.span.end as usize,
+                find_column(text, from),
+            ),
             ref kind if kind.rejects() && document.incomplete => {
                 find_manifest_key(text, from, document.span.end as usize, 0)
             }
@@ -42,7 +45,7 @@ pub fn find_missing_separator(document: &YamlDocument<'_>, text: &str) -> Option
 
 /// Finds the first `apiVersion` or `kind` key in a range, up to a maximum indentation.
 fn find_manifest_key(text: &str, from: usize, to: usize, column_at_most: usize) -> Option<Span> {
-    let mut start = from - column(text, from);
+    let mut start = from - find_column(text, from);
     for line in text.get(start..to)?.split_inclusive(['\n', '\r']) {
         let indent = line.len() - line.trim_start_matches(' ').len();
         let before =
@@ -62,7 +65,7 @@ fn find_manifest_key(text: &str, from: usize, to: usize, column_at_most: usize) 
 }
 
 /// The column of an offset.
-fn column(text: &str, offset: usize) -> usize {
+fn find_column(text: &str, offset: usize) -> usize {
     let before = text.get(..offset).unwrap_or_default();
     offset - before.rfind(['\n', '\r']).map_or(0, |end| end + 1)
 }

@@ -37,7 +37,7 @@ pub(super) fn is_structured(tree: &yaml::Tree<'_>, node: yaml::NodeId) -> bool {
         || !items.is_empty() && items.iter().all(|item| object::is_map(tree, *item))
 }
 
-pub(super) fn marker_in(text: &str, document: &YamlDocument<'_>) -> Option<yaml::TemplateMarker> {
+pub(super) fn find_marker(text: &str, document: &YamlDocument<'_>) -> Option<yaml::TemplateMarker> {
     let start = document.span.start as usize;
     let marker = yaml::template(text.get(document.span.range())?)?;
     Some(yaml::TemplateMarker {
@@ -61,7 +61,7 @@ pub(super) fn find_template(
     // Fast path: most files contain no template syntax.
     yaml::template(text)?;
     let marked = |document: &YamlDocument<'_>, broken| {
-        marker_in(text, document).map(|marker| UnrenderedTemplate {
+        find_marker(text, document).map(|marker| UnrenderedTemplate {
             marker,
             document: document.index,
             broken,

@@ -35,7 +35,9 @@ impl UnreadableFields {
         templated: bool,
     ) -> Self {
         let mut fields = Self {
-            values: RejectedFields::of(shape.iter().filter(|problem| is_unreadable(problem))),
+            values: RejectedFields::from_problems(
+                shape.iter().filter(|problem| is_unreadable(problem)),
+            ),
             ..Self::default()
         };
         if document.readable() && !templated {
@@ -216,7 +218,7 @@ impl UnreadableFieldFinder<'_> {
         let unread = match tree.value(id) {
             NodeValue::Invalid => true,
             NodeValue::String(text) if self.templated && template(text).is_some() => true,
-            NodeValue::Sequence | NodeValue::Mapping => self.children(target, path),
+            NodeValue::Sequence | NodeValue::Mapping => self.visit_children(target, path),
             // A syntax error directly after a scalar probably truncated it.
             _ => self.problems_between(span.start, span.end.max(span.start) + 1) > 0,
         };
@@ -229,7 +231,7 @@ impl UnreadableFieldFinder<'_> {
     }
 
     /// Visits a collection's children. Returns whether it has an error outside all of them.
-    fn children(&mut self, id: NodeId, path: &Path<'_>) -> bool {
+    fn visit_children(&mut self, id: NodeId, path: &Path<'_>) -> bool {
         let (tree, span) = (self.tree, self.tree.span(id));
         let mut known = 0;
         let mut from = span.start;
@@ -268,7 +270,7 @@ pub use self::{ALL_UNREADABLE as EVERYTHING, UnreadableFields as Unread};
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::model::path::read;
+    use crate::base::model::path::parse_printed_path;
 
     fn unread(text: &str) -> UnreadableFields {
         let documents = crate::base::yaml::read(text);
@@ -296,8 +298,14 @@ mod tests {
             ("a:\n- \tb: 1\n- c\n", "a[0].b", "a[1]"),
         ] {
             let found = unread(text);
-            assert!(found.hides(&read(hidden)), "{text}: {hidden} in {found:?}");
-            assert!(!found.hides(&read(known)), "{text}: {known} in {found:?}");
+            assert!(
+                found.hides(&parse_printed_path(hidden)),
+                "{text}: {hidden} in {found:?}"
+            );
+            assert!(
+                !found.hides(&parse_printed_path(known)),
+                "{text}: {known} in {found:?}"
+            );
         }
     }
 

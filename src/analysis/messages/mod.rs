@@ -206,7 +206,7 @@ pub(crate) fn describe_ambiguous_pairing(
 pub(crate) fn quoted_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names = names.into_iter();
     let shown: Vec<&str> = names.by_ref().take(MAX_LISTED_NAMES).collect();
-    join(&shown, names.next().map(|_| "more".to_owned()))
+    join_quoted(&shown, names.next().map(|_| "more".to_owned()))
 }
 
 /// Lists names without duplicates.
@@ -223,17 +223,17 @@ pub(crate) fn quoted_short_list<'a>(
     let names: Vec<&str> = names.into_iter().collect();
     // "and 1 more" is not shorter than the name.
     if names.len() <= most + 1 {
-        return join(&names, None);
+        return join_quoted(&names, None);
     }
     quoted_list_with_rest(names.get(..most).unwrap_or_default(), names.len() - most)
 }
 
 /// Lists names, followed by the number omitted.
 pub(crate) fn quoted_list_with_rest(names: &[&str], omitted: usize) -> String {
-    join(names, format_omitted(omitted, ""))
+    join_quoted(names, format_omitted(omitted, ""))
 }
 
-fn join(names: &[&str], rest: Option<String>) -> String {
+fn join_quoted(names: &[&str], rest: Option<String>) -> String {
     let mut parts: Vec<String> = names.iter().map(|name| quoted(name)).collect();
     parts.extend(rest);
     join_with_and(&parts)

@@ -37,10 +37,10 @@ impl<'a> ProfileAmbiguities<'a> {
         let items: Vec<&'a DecodedObject<'a>> =
             landscape.items.iter().chain(&context.items).collect();
         let index = ProfileIndex::new(items.iter().copied(), sources);
-        Self::among(&items, &index)
+        Self::from_index(&items, &index)
     }
 
-    pub(crate) fn among(items: &[&'a DecodedObject<'a>], index: &ProfileIndex<'a>) -> Self {
+    pub(crate) fn from_index(items: &[&'a DecodedObject<'a>], index: &ProfileIndex<'a>) -> Self {
         if !index.has_duplicate_names() {
             return Self::default();
         }

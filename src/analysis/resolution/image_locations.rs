@@ -18,14 +18,14 @@ pub(crate) struct ImageReferenceField<'t> {
     pub region: Option<&'t str>,
     /// The flavor's capabilities or, in the legacy format, the architecture if the provider has
     /// that field.
-    pub of: Option<String>,
+    pub flavor: Option<String>,
 }
 
 /// An image version in `providerConfig`.
 pub(crate) struct ProviderVersionNode<'t> {
     pub node: NodeId,
     pub version: &'t str,
-    pub slots: Vec<ImageReferenceField<'t>>,
+    pub references: Vec<ImageReferenceField<'t>>,
 }
 
 /// One list of an image's versions in `providerConfig`.
@@ -51,21 +51,21 @@ pub(crate) fn find_version_lists<'t>(
     };
     let path = FieldPath::from("spec.providerConfig");
     let mut places = vec![(path.clone(), part.value, None)];
-    for (path, region) in elements(tree, &path, part.value, "regions") {
+    for (path, region) in list_items(tree, &path, part.value, "regions") {
         places.push((path, region, string_field(tree, region, "name")));
     }
     let mut lists = Vec::new();
     for (path, node, region) in places {
-        for (path, entry) in elements(tree, &path, node, "machineImages") {
+        for (path, entry) in list_items(tree, &path, node, "machineImages") {
             let versions = tree.get(entry, "versions");
             let is_target = string_field(tree, entry, "name") == Some(image);
             if let Some(versions) = versions.filter(|_| is_target) {
                 lists.push(ProviderVersionList {
-                    versions: elements(tree, &path, entry, "versions")
+                    versions: list_items(tree, &path, entry, "versions")
                         .map(|(path, node)| ProviderVersionNode {
                             node,
                             version: string_field(tree, node, "version").unwrap_or_default(),
-                            slots: find_reference_fields(tree, fields, &path, node, region),
+                            references: find_reference_fields(tree, fields, &path, node, region),
                         })
                         .collect(),
                     path: path.field("versions"),
@@ -86,13 +86,13 @@ fn find_reference_fields<'t>(
     region: Option<&'t str>,
 ) -> Vec<ImageReferenceField<'t>> {
     let mut references = Vec::new();
-    let flavors = elements(tree, path, entry, "capabilityFlavors");
+    let flavors = list_items(tree, path, entry, "capabilityFlavors");
     let owners = std::iter::once((path.clone(), entry)).chain(flavors);
     for (path, node) in owners {
         let flavor = tree
             .get(node, "capabilities")
             .map(|entry| format_capabilities(tree, entry.value))
-            .or_else(|| architecture(tree, fields, ArchitectureAt::Version, node));
+            .or_else(|| read_architecture(tree, fields, ArchitectureAt::Version, node));
         let mut add =
             |path: &FieldPath, node, field: &'static str, region, flavor: Option<String>| {
                 let Some(entry) = tree.get(node, field) else {
@@ -105,7 +105,7 @@ fn find_reference_fields<'t>(
                         value,
                         field,
                         region,
-                        of: flavor,
+                        flavor,
                     });
                 }
             };
@@ -115,10 +115,10 @@ fn find_reference_fields<'t>(
         let Some(field) = fields.in_region.filter(|_| region.is_none()) else {
             continue;
         };
-        for (path, node) in elements(tree, &path, node, "regions") {
+        for (path, node) in list_items(tree, &path, node, "regions") {
             let own = flavor
                 .clone()
-                .or_else(|| architecture(tree, fields, ArchitectureAt::Region, node));
+                .or_else(|| read_architecture(tree, fields, ArchitectureAt::Region, node));
             add(&path, node, field, string_field(tree, node, "name"), own);
         }
     }
@@ -126,7 +126,7 @@ fn find_reference_fields<'t>(
 }
 
 /// The architecture of a legacy image reference.
-fn architecture(
+fn read_architecture(
     tree: &Tree<'_>,
     fields: &ProviderFieldNames,
     level: ArchitectureAt,
@@ -137,7 +137,7 @@ fn architecture(
 }
 
 /// The items of the list field `name`, with their paths.
-fn elements<'t>(
+fn list_items<'t>(
     tree: &'t Tree<'_>,
     path: &FieldPath,
     map: NodeId,

@@ -160,8 +160,8 @@ impl<'a> ParentIndex<'a> {
         let home = |candidate: &ParentProfile<'a>| candidate.item.home;
         let nearest = find_nearest(item.home, candidates, home, sources)?;
         Some(ParentMatch {
-            parent: nearest.found,
-            tied: !nearest.as_near.is_empty(),
+            parent: nearest.best,
+            tied: !nearest.tied.is_empty(),
             candidates,
         })
     }
@@ -169,9 +169,9 @@ impl<'a> ParentIndex<'a> {
 
 /// The result of a search for the nearest candidate.
 pub(super) struct NearestCandidates<'c, T> {
-    pub found: &'c T,
+    pub best: &'c T,
     /// The other candidates at the same distance.
-    pub as_near: Vec<&'c T>,
+    pub tied: Vec<&'c T>,
 }
 
 /// Picks the candidate nearest to `from`, because directories are the only indication of which
@@ -186,8 +186,8 @@ pub(super) fn find_nearest<'c, T>(
     if let [nearest] = candidates {
         let as_near = Vec::new();
         return Some(NearestCandidates {
-            found: nearest,
-            as_near,
+            best: nearest,
+            tied: as_near,
         });
     }
     let own = sources.get(from);
@@ -213,8 +213,8 @@ pub(super) fn find_nearest<'c, T>(
         .map(|index| &candidates[index])
         .collect();
     Some(NearestCandidates {
-        found: nearest,
-        as_near,
+        best: nearest,
+        tied: as_near,
     })
 }
 

@@ -18,7 +18,7 @@ pub struct ProfileIndex<'a> {
 struct IndexedProfile {
     file: FileId,
     /// The position of the item.
-    at: usize,
+    position: usize,
 }
 
 impl<'a> ProfileIndex<'a> {
@@ -31,7 +31,7 @@ impl<'a> ProfileIndex<'a> {
             if kind != ObjectKind::Shoot && !name.is_empty() {
                 let profile = IndexedProfile {
                     file: item.home,
-                    at: position,
+                    position,
                 };
                 by_name.entry(key).or_default().push(profile);
             }
@@ -54,26 +54,30 @@ impl<'a> ProfileIndex<'a> {
     /// The position of the nearest profile that matches an object's reference.
     #[must_use]
     pub fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
-        self.nearest(item).map(|nearest| nearest.found.at)
+        self.find_nearest_profile(item)
+            .map(|nearest| nearest.best.position)
     }
 
     /// Whether several matching profiles are equally near.
     #[must_use]
     pub fn is_tied(&self, item: &DecodedObject<'a>) -> bool {
-        let nearest = self.nearest(item);
-        nearest.is_some_and(|nearest| !nearest.as_near.is_empty())
+        let nearest = self.find_nearest_profile(item);
+        nearest.is_some_and(|nearest| !nearest.tied.is_empty())
     }
 
     /// The positions of all equally near matches.
     #[must_use]
     pub fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
-        let nearest = self.nearest(item).into_iter();
+        let nearest = self.find_nearest_profile(item).into_iter();
         let profiles =
-            nearest.flat_map(|nearest| std::iter::once(nearest.found).chain(nearest.as_near));
-        profiles.map(|candidate| candidate.at).collect()
+            nearest.flat_map(|nearest| std::iter::once(nearest.best).chain(nearest.tied));
+        profiles.map(|candidate| candidate.position).collect()
     }
 
-    fn nearest(&self, item: &DecodedObject<'a>) -> Option<NearestCandidates<'_, IndexedProfile>> {
+    fn find_nearest_profile(
+        &self,
+        item: &DecodedObject<'a>,
+    ) -> Option<NearestCandidates<'_, IndexedProfile>> {
         find_nearest(
             item.home,
             self.candidates(item),
@@ -90,15 +94,15 @@ impl<'a> ProfileIndex<'a> {
         let candidates = self.candidates(item);
         candidates
             .iter()
-            .map(|candidate| candidate.at)
+            .map(|candidate| candidate.position)
             .filter(|_| candidates.len() > 1)
     }
 
     fn candidates(&self, item: &DecodedObject<'a>) -> &[IndexedProfile] {
-        self.named_by(item).map_or(&[], Vec::as_slice)
+        self.find_by_reference(item).map_or(&[], Vec::as_slice)
     }
 
-    fn named_by(&self, item: &DecodedObject<'a>) -> Option<&Vec<IndexedProfile>> {
+    fn find_by_reference(&self, item: &DecodedObject<'a>) -> Option<&Vec<IndexedProfile>> {
         let (kind, name) = match &item.body {
             ObjectSpec::NamespacedCloudProfile(child) => {
                 (ObjectKind::CloudProfile, *child.parent.name)
@@ -122,7 +126,7 @@ impl<'a> ProfileIndex<'a> {
 /// The file in `candidates` that is nearest to `from`, and so in its landscape. The first wins a tie.
 #[must_use]
 pub fn nearest_file(from: FileId, candidates: &[FileId], sources: &Sources) -> Option<FileId> {
-    find_nearest(from, candidates, |file| *file, sources).map(|nearest| *nearest.found)
+    find_nearest(from, candidates, |file| *file, sources).map(|nearest| *nearest.best)
 }
 
 /// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with

@@ -88,14 +88,14 @@ struct UsageCollector<'s, 'a> {
     snapshot: &'s Snapshot<'a>,
     profiles: Vec<ProfileUses<'a>>,
     /// Maps an object index to an index into `profiles`.
-    profile_at: BTreeMap<usize, usize>,
+    profile_indexes: BTreeMap<usize, usize>,
     /// Maps a profile index to its parent, or to several equally near candidates.
-    parents_of: BTreeMap<usize, Vec<usize>>,
+    parents: BTreeMap<usize, Vec<usize>>,
     dangling: Vec<DanglingReference<'a>>,
     child_count: usize,
     shoot_count: usize,
     /// The full versions that prefixes resolve to.
-    in_full: ResolvedPrefixes<'a>,
+    prefixes: ResolvedPrefixes<'a>,
     /// Whether an unreadable document may contain more users.
     hides_users: bool,
 }
@@ -118,7 +118,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             if let Some(Ok(profile)) =
                 EffectiveProfile::new(profile, snapshot.parents(), snapshot.sources)
             {
-                collector.in_full.add(shoots.into_iter(), &profile, now);
+                collector.prefixes.add(shoots.into_iter(), &profile, now);
             }
         }
         collector
@@ -133,7 +133,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             dangling: self.dangling,
             children: self.child_count,
             shoots: self.shoot_count,
-            in_full: self.in_full,
+            in_full: self.prefixes,
         }
     }
 
@@ -156,35 +156,35 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         Self {
             snapshot,
             profiles,
-            profile_at,
-            parents_of: BTreeMap::new(),
+            profile_indexes: profile_at,
+            parents: BTreeMap::new(),
             dangling: Vec::new(),
             child_count: 0,
             shoot_count: 0,
-            in_full: ResolvedPrefixes::default(),
+            prefixes: ResolvedPrefixes::default(),
             hides_users: selected.hides_users() || context.hides_users(),
         }
     }
 
     /// The indices of the profiles that an object may reference. Records a dangling reference if
     /// there is none.
-    fn referred_by(
+    fn resolve_reference(
         &mut self,
         item: &'a DecodedObject<'a>,
         kind: &'a str,
         name: &'a str,
     ) -> Vec<usize> {
-        let profiles = self.all_nearest(item);
+        let profiles = self.find_nearest_profiles(item);
         if profiles.is_empty() {
             self.dangling.push(DanglingReference { item, kind, name });
         }
         profiles
     }
 
-    fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
+    fn find_nearest_profiles(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let positions = self.snapshot.index().all_nearest(item).into_iter();
         positions
-            .filter_map(|index| self.profile_at.get(&index).copied())
+            .filter_map(|index| self.profile_indexes.get(&index).copied())
             .collect()
     }
 
@@ -194,14 +194,14 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 continue;
             };
             self.child_count += 1;
-            let parents = self.referred_by(item, "CloudProfile", *child.parent.name);
+            let parents = self.resolve_reference(item, "CloudProfile", *child.parent.name);
             for parent in &parents {
                 let profile = &mut self.profiles[*parent];
                 profile.children.push(item);
                 record_overrides(profile, item, child);
             }
-            if let Some(own) = self.profile_at.get(&index) {
-                self.parents_of.insert(*own, parents);
+            if let Some(own) = self.profile_indexes.get(&index) {
+                self.parents.insert(*own, parents);
             }
         }
     }
@@ -220,14 +220,14 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             } else {
                 *reference.kind
             };
-            for index in self.referred_by(item, kind, *reference.name) {
+            for index in self.resolve_reference(item, kind, *reference.name) {
                 self.add_shoot(item, &shoot, index);
             }
         }
     }
 
     fn add_shoot(&mut self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>, index: usize) {
-        let parents = self.parents_of.get(&index).cloned().unwrap_or_default();
+        let parents = self.parents.get(&index).cloned().unwrap_or_default();
         let own = &mut self.profiles[index];
         own.shoots.push(ProfileShoot {
             item,
@@ -286,7 +286,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         if in_use::has_full_versions(shoot) {
             return;
         }
-        let full = self.in_full.of(item).cloned().unwrap_or_default();
+        let full = self.prefixes.of(item).cloned().unwrap_or_default();
         let lists = |image: &str, name: &str| {
             let key = EntryKey::for_image_version(image, name);
             profiles
@@ -354,8 +354,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 if RequiredFields::of(kind).first_of(item).is_none() {
                     continue;
                 }
-                let own = self.all_nearest(item);
-                let parents = own.iter().filter_map(|own| self.parents_of.get(own));
+                let own = self.find_nearest_profiles(item);
+                let parents = own.iter().filter_map(|own| self.parents.get(own));
                 let parents: Vec<usize> = parents.flatten().copied().collect();
                 for index in own.into_iter().chain(parents) {
                     for entry in &mut self.profiles[index].entries {
@@ -374,7 +374,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         position: Option<usize>,
         profiles: &[usize],
     ) -> Option<EntryKey<'a>> {
-        let resolved = self.in_full.whole(item, key, position)?;
+        let resolved = self.prefixes.whole(item, key, position)?;
         let mut entries = profiles
             .iter()
             .flat_map(|index| &self.profiles[*index].entries);

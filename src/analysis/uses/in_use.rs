@@ -328,11 +328,11 @@ impl<'a> EntryChanges<'a> {
         let limit = new.max_nodes_total;
         Self {
             kubernetes: locate_removed(before.0, &after.0),
-            images: without(images(old), &images(new)),
-            added_images: without(images(new), &images(old)),
+            images: remove_keys(images(old), &images(new)),
+            added_images: remove_keys(images(new), &images(old)),
             versions: locate_removed(before.1, &after.1),
             machine_types: if has_capabilities {
-                without(machine_types(old), &machine_types(new))
+                remove_keys(machine_types(old), &machine_types(new))
             } else {
                 BTreeMap::new()
             },
@@ -519,7 +519,7 @@ fn locate_removed<K: Ord>(
         .collect()
 }
 
-fn without<K: Ord>(
+fn remove_keys<K: Ord>(
     mut entries: BTreeMap<K, Span>,
     others: &BTreeMap<K, Span>,
 ) -> BTreeMap<K, Span> {

@@ -59,13 +59,14 @@ pub(super) fn shoot_keys<'a>(
     for (position, worker) in shoot.workers.iter().enumerate() {
         keys.extend(worker_keys(worker).map(|key| (key, Some(*worker.name), Some(position))));
     }
-    let is_read = |kind, pool| item.unread.is_empty() || !item.unread.hides(&path(kind, pool));
+    let is_read =
+        |kind, pool| item.unread.is_empty() || !item.unread.hides(&reference_path(kind, pool));
     keys.retain(|(key, _, position)| !key.name.is_empty() && is_read(key.what, *position));
     keys
 }
 
 /// The Shoot field that references an entry. `pool` is the worker pool's index.
-fn path(kind: EntryKind, pool: Option<usize>) -> FieldPath {
+fn reference_path(kind: EntryKind, pool: Option<usize>) -> FieldPath {
     let Some(index) = pool else {
         return FieldPath::from("spec.kubernetes.version");
     };

@@ -87,14 +87,17 @@ impl RequiredFields {
         };
         let capabilities = is_child || has("machineCapabilities");
         let mut required = Self::default();
-        if any_removed(&versions(old), &versions(new)) {
+        if has_removed_entry(
+            &summarize_kubernetes_versions(old),
+            &summarize_kubernetes_versions(new),
+        ) {
             required.add(&[KUBERNETES, &[VERSIONS]]);
         }
-        let (images, after) = (images(old), images(new));
-        if any_removed(&images, &after) {
+        let (images, after) = (summarize_image_versions(old), summarize_image_versions(new));
+        if has_removed_entry(&images, &after) {
             required.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
         }
-        if any_modified(&images, &after) {
+        if has_modified_entry(&images, &after) {
             required.add(&[
                 IMAGE_VERSION,
                 MACHINE,
@@ -105,11 +108,11 @@ impl RequiredFields {
         let compatibility = ["capabilities", "architecture"];
         let [types, after] =
             [old, new].map(|side| summarize_list(side, "machineTypes", &compatibility));
-        if any_modified(&types, &after) || capabilities && any_removed(&types, &after) {
+        if has_modified_entry(&types, &after) || capabilities && has_removed_entry(&types, &after) {
             required.add(&[MACHINE, IMAGE_VERSION, &[TYPES]]);
         }
         for (field, properties) in [("machineTypes", "storage"), ("volumeTypes", "minSize")] {
-            if any_modified(
+            if has_modified_entry(
                 &summarize_list(old, field, &[properties]),
                 &summarize_list(new, field, &[properties]),
             ) {
@@ -405,7 +408,7 @@ fn find_unreadable(
 
     fields.find_map(|field| {
         let parts: Vec<&str> = field.split('.').collect();
-        search.below(item.cursor(), FieldPath::ROOT, &parts)
+        search.find_below(item.cursor(), FieldPath::ROOT, &parts)
     })
 }
 
@@ -418,7 +421,7 @@ struct FieldSearch<'i, 't> {
 impl<'t> FieldSearch<'_, 't> {
     /// Follows the remaining `parts` of a pattern to the first unreadable value. `workers[]`
     /// matches every pool.
-    fn below(&self, cursor: Cursor<'t>, path: FieldPath, parts: &[&str]) -> Option<FieldPath> {
+    fn find_below(&self, cursor: Cursor<'t>, path: FieldPath, parts: &[&str]) -> Option<FieldPath> {
         let Some((part, rest)) = parts.split_first() else {
             return self.item.unread.hides(&path).then_some(path);
         };
@@ -434,7 +437,7 @@ impl<'t> FieldSearch<'_, 't> {
             return Some(path);
         }
         if name == *part {
-            return self.below(value, path, rest);
+            return self.find_below(value, path, rest);
         }
         let elements = value.list(|element| element).value;
         if self.item.unread.is_incomplete() {
@@ -446,7 +449,7 @@ impl<'t> FieldSearch<'_, 't> {
         elements
             .into_iter()
             .enumerate()
-            .find_map(|(index, element)| self.below(element, path.clone().index(index), rest))
+            .find_map(|(index, element)| self.find_below(element, path.clone().index(index), rest))
     }
 }
 
@@ -454,17 +457,17 @@ impl<'t> FieldSearch<'_, 't> {
 type EntrySummaries = BTreeMap<String, String>;
 
 /// Whether any entry exists only in the old revision.
-fn any_removed(old: &EntrySummaries, new: &EntrySummaries) -> bool {
+fn has_removed_entry(old: &EntrySummaries, new: &EntrySummaries) -> bool {
     old.keys().any(|name| !new.contains_key(name))
 }
 
 /// Whether any entry exists in both revisions with different properties.
-fn any_modified(old: &EntrySummaries, new: &EntrySummaries) -> bool {
+fn has_modified_entry(old: &EntrySummaries, new: &EntrySummaries) -> bool {
     old.iter()
         .any(|(name, properties)| new.get(name).is_some_and(|now| now != properties))
 }
 
-fn list<'j>(object: &'j Json, field: &str) -> &'j [Json] {
+fn json_items<'j>(object: &'j Json, field: &str) -> &'j [Json] {
     object[field].as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -473,14 +476,14 @@ fn summarize_fields(entry: &Json, fields: &[&str]) -> String {
     values.collect::<Vec<_>>().join(" ")
 }
 
-fn versions(spec: &Json) -> EntrySummaries {
-    let versions = list(&spec["kubernetes"], "versions").iter();
+fn summarize_kubernetes_versions(spec: &Json) -> EntrySummaries {
+    let versions = json_items(&spec["kubernetes"], "versions").iter();
     versions
         .map(|entry| (summarize_fields(entry, &["version"]), String::new()))
         .collect()
 }
 
-fn images(spec: &Json) -> EntrySummaries {
+fn summarize_image_versions(spec: &Json) -> EntrySummaries {
     let fields = [
         "architectures",
         "capabilityFlavors",
@@ -496,9 +499,9 @@ fn images(spec: &Json) -> EntrySummaries {
                 summarize_fields(entry, &fields),
             )
         };
-        list(image, "versions").iter().map(entry)
+        json_items(image, "versions").iter().map(entry)
     };
-    list(spec, "machineImages")
+    json_items(spec, "machineImages")
         .iter()
         .flat_map(per_image)
         .collect()
@@ -512,7 +515,7 @@ fn summarize_list(spec: &Json, field: &str, properties: &[&str]) -> EntrySummari
             summarize_fields(entry, properties),
         )
     };
-    list(spec, field).iter().map(entry).collect()
+    json_items(spec, field).iter().map(entry).collect()
 }
 
 // Names from earlier releases.

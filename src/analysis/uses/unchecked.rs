@@ -9,7 +9,7 @@ use crate::base::model::time::Time;
 
 /// The worker pools whose own Kubernetes version is, or may be, removed from a CloudProfile. The API
 /// server checks only the control plane's version.
-pub(crate) fn pinned_pools<'a>(
+pub(crate) fn find_pinned_pools<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     uses: &ProfileUses<'a>,
@@ -62,7 +62,7 @@ pub(crate) fn pinned_pools<'a>(
 
 /// The Shoots with a partial or omitted version that may have been defaulted to a removed one.
 /// Versions that `parent` defines remain available.
-pub(crate) fn partial_version_users<'a>(
+pub(crate) fn find_partial_version_users<'a>(
     (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
     parent: Option<&CloudProfile<'a>>,
     uses: &ProfileUses<'a>,

@@ -102,7 +102,7 @@ impl Baseline {
             let Some(name) = self.names.get(&finding.place.file) else {
                 return true;
             };
-            let key = accepted_key(&self.accepted, entry(finding, name));
+            let key = accepted_key(&self.accepted, build_entry(finding, name));
             match self.accepted.get_mut(&key) {
                 Some((count, _)) if *count > 0 => {
                     *count -= 1;
@@ -122,7 +122,7 @@ pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Baselin
     let mut counts: BTreeMap<BaselineEntry, u64> = BTreeMap::new();
     for finding in findings {
         if let Some(name) = names.get(&finding.place.file) {
-            *counts.entry(entry(finding, name)).or_default() += 1;
+            *counts.entry(build_entry(finding, name)).or_default() += 1;
         }
     }
     let findings = counts
@@ -138,7 +138,7 @@ pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Baselin
     }
 }
 
-fn entry(finding: &Finding, file: &str) -> BaselineEntry {
+fn build_entry(finding: &Finding, file: &str) -> BaselineEntry {
     let subject = &finding.subject;
     let or_empty = |text: &Option<String>| text.clone().unwrap_or_default();
     BaselineEntry {

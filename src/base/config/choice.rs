@@ -30,7 +30,7 @@ impl RuleSelection {
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
         self.for_file(file)
-            .find_map(|layer| layer.decides(rule))
+            .find_map(|layer| layer.enables(rule))
             .unwrap_or(true)
     }
 
@@ -39,7 +39,7 @@ impl RuleSelection {
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
         let deciding = self
             .for_file(file)
-            .find(|layer| layer.decides(rule).is_some());
+            .find(|layer| layer.enables(rule).is_some());
         deciding.is_some_and(|layer| {
             layer
                 .select
@@ -67,7 +67,7 @@ impl RuleSelection {
 impl SelectionLayer {
     /// Whether the layer enables a rule, or `None` if it does not mention it. The more specific
     /// selector wins, so `--select lifecycle --ignore all` enables the lifecycle rules.
-    fn decides(&self, rule: &str) -> Option<bool> {
+    fn enables(&self, rule: &str) -> Option<bool> {
         let specificity = |selectors: &[String]| {
             selectors
                 .iter()

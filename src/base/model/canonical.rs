@@ -34,8 +34,8 @@ pub fn object_to_json(
     for field in schema.fields {
         let written = tree.get(node, field.name).map(|entry| entry.value);
         if let Some(json) = written.map_or_else(
-            || unset(field, purpose),
-            |node| self::field(tree, node, field, purpose),
+            || unset_field_to_json(field, purpose),
+            |node| self::field_to_json(tree, node, field, purpose),
         ) {
             map.insert(field.name.to_owned(), json);
         }
@@ -45,8 +45,8 @@ pub fn object_to_json(
 
 /// The JSON of an omitted, non-nullable object.
 #[must_use]
-pub fn left_out(schema: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
-    let unset = |field: &Field| Some((field.name.to_owned(), unset(field, purpose)?));
+pub fn omitted_object_to_json(schema: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
+    let unset = |field: &Field| Some((field.name.to_owned(), unset_field_to_json(field, purpose)?));
     schema.fields.iter().filter_map(unset).collect()
 }
 
@@ -59,15 +59,15 @@ pub fn set_fields<'a>(
     let set = move |schema: &&Field| {
         let written = tree.get(node, schema.name);
         written.is_some_and(|entry| {
-            field(tree, entry.value, schema, SerializationPurpose::Print)
-                != unset(schema, SerializationPurpose::Print)
+            field_to_json(tree, entry.value, schema, SerializationPurpose::Print)
+                != unset_field_to_json(schema, SerializationPurpose::Print)
         })
     };
     schema.fields.iter().filter(set).map(|field| field.name)
 }
 
 /// The JSON of the value of a field; none where it is not printed.
-fn field(
+fn field_to_json(
     tree: &Tree<'_>,
     node: NodeId,
     field: &Field,
@@ -75,11 +75,11 @@ fn field(
 ) -> Option<Json> {
     let json = value_to_json(tree, node, &field.shape, purpose);
     let Some(json) = json else {
-        return unset(field, purpose);
+        return unset_field_to_json(field, purpose);
     };
     match &json {
         Json::Array(items) if items.is_empty() && purpose == SerializationPurpose::Print => {
-            unset(field, purpose)
+            unset_field_to_json(field, purpose)
         }
         Json::Array(items)
             if items.is_empty()
@@ -101,7 +101,7 @@ fn field(
     }
 }
 
-fn unset(field: &Field, purpose: SerializationPurpose) -> Option<Json> {
+fn unset_field_to_json(field: &Field, purpose: SerializationPurpose) -> Option<Json> {
     (field.omit == Omit::Never).then(|| zero_value(&field.shape, purpose))
 }
 
@@ -113,7 +113,7 @@ fn zero_value(shape: &Shape, purpose: SerializationPurpose) -> Json {
         Shape::Quantity if purpose != SerializationPurpose::Compare => Json::from("0"),
         Shape::Duration => Json::from("0s"),
         Shape::Quantity | Shape::Time | Shape::Raw | Shape::List(_) | Shape::Map(_) => Json::Null,
-        Shape::Object(schema) => Json::Object(left_out(schema, purpose)),
+        Shape::Object(schema) => Json::Object(omitted_object_to_json(schema, purpose)),
     }
 }
 
@@ -139,11 +139,11 @@ pub fn value_to_json(
         (Shape::Int32 | Shape::Int64, NodeValue::Float(value)) if value.fract() == 0.0 => {
             Json::from(i64::try_from(value as i128).ok()?)
         }
-        (Shape::Quantity, NodeValue::String(text)) => quantity(text, purpose)?,
+        (Shape::Quantity, NodeValue::String(text)) => quantity_to_json(text, purpose)?,
         (Shape::Quantity, NodeValue::Int(_) | NodeValue::Float(_)) => {
-            quantity(&tree.to_json(node).to_string(), purpose)?
+            quantity_to_json(&tree.to_json(node).to_string(), purpose)?
         }
-        (Shape::Time, NodeValue::String(text)) => time(Time::parse(text).ok()?, purpose),
+        (Shape::Time, NodeValue::String(text)) => time_to_json(Time::parse(text).ok()?, purpose),
         (Shape::Duration, NodeValue::String(text)) => {
             Json::from(Duration::parse(text).ok()?.to_string())
         }
@@ -166,7 +166,7 @@ pub fn value_to_json(
     })
 }
 
-fn quantity(text: &str, purpose: SerializationPurpose) -> Option<Json> {
+fn quantity_to_json(text: &str, purpose: SerializationPurpose) -> Option<Json> {
     let quantity = Quantity::decode(text).ok()?;
     Some(match purpose {
         SerializationPurpose::Print | SerializationPurpose::Encode => {
@@ -176,7 +176,7 @@ fn quantity(text: &str, purpose: SerializationPurpose) -> Option<Json> {
     })
 }
 
-fn time(time: Time, purpose: SerializationPurpose) -> Json {
+fn time_to_json(time: Time, purpose: SerializationPurpose) -> Json {
     match purpose {
         SerializationPurpose::Print | SerializationPurpose::Encode => Json::from(time.to_string()),
         SerializationPurpose::Compare => Json::from(format!("{time} {}", time.nanoseconds())),
@@ -201,5 +201,5 @@ pub fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
 #[doc(hidden)]
 pub use self::{
     SerializationPurpose as Purpose, capabilities_to_json as capabilities,
-    object_to_json as object, value_to_json as value,
+    object_to_json as object, omitted_object_to_json as left_out, value_to_json as value,
 };

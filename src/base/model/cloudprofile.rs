@@ -364,7 +364,7 @@ impl<'t> MachineImageVersion<'t> {
         Self {
             expirable: ExpirableVersion::read(node),
             cri: node.field("cri").list(Cri::read),
-            architectures: strings(node.field("architectures")),
+            architectures: read_strings(node.field("architectures")),
             kubelet_version_constraint: node.field("kubeletVersionConstraint").optional_string(),
             in_place_updates: node.field("inPlaceUpdates").object(|node| InPlaceUpdates {
                 at: node.at(),
@@ -374,7 +374,7 @@ impl<'t> MachineImageVersion<'t> {
             capability_flavors: node.field("capabilityFlavors").list(|node| Flavor {
                 at: node.at(),
                 span: node.span(),
-                capabilities: capabilities(node).value,
+                capabilities: read_capabilities(node).value,
             }),
         }
     }
@@ -409,7 +409,7 @@ impl<'t> CapabilityDefinition<'t> {
         Self {
             at: node.at(),
             name: node.field("name").string(),
-            values: strings(node.field("values")),
+            values: read_strings(node.field("values")),
             by_default: None,
         }
     }
@@ -435,7 +435,7 @@ impl<'t> MachineType<'t> {
             }),
             usable: node.field("usable").boolean(),
             architecture: node.field("architecture").optional_string(),
-            capabilities: capabilities(node.field("capabilities")),
+            capabilities: read_capabilities(node.field("capabilities")),
         }
     }
 }
@@ -461,8 +461,8 @@ impl<'t> Region<'t> {
             zones: node.field("zones").list(|node| Zone {
                 at: node.at(),
                 name: node.field("name").string(),
-                unavailable_machine_types: strings(node.field("unavailableMachineTypes")),
-                unavailable_volume_types: strings(node.field("unavailableVolumeTypes")),
+                unavailable_machine_types: read_strings(node.field("unavailableMachineTypes")),
+                unavailable_volume_types: read_strings(node.field("unavailableVolumeTypes")),
             }),
             labels: node.field("labels").string_map(),
             access_restrictions: node
@@ -482,7 +482,7 @@ impl<'t> SeedSelector<'t> {
                     at: node.at(),
                     key: node.field("key").string(),
                     operator: node.field("operator").string(),
-                    values: strings(node.field("values")),
+                    values: read_strings(node.field("values")),
                 }),
         }
     }
@@ -505,14 +505,14 @@ impl<'t> Bastion<'t> {
     }
 }
 
-fn strings(list: Cursor<'_>) -> Spanned<Vec<Spanned<&str>>> {
+fn read_strings(list: Cursor<'_>) -> Spanned<Vec<Spanned<&str>>> {
     list.list(Cursor::string)
 }
 
 /// Reads a map from capability names to values.
-pub(crate) fn capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
+pub(crate) fn read_capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
     node.map(|name, values| Capability {
         name,
-        values: strings(values),
+        values: read_strings(values),
     })
 }

@@ -95,7 +95,7 @@ impl<'t> Cursor<'t> {
             tree,
             text,
             node: Some(node),
-            at: head(tree, node),
+            at: item_span(tree, node),
             elsewhere: false,
         }
     }
@@ -177,7 +177,7 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
-        if let Some(text) = self.node.and_then(|node| self.tree.sure_text(node)) {
+        if let Some(text) = self.node.and_then(|node| self.tree.obvious_string(node)) {
             return Spanned::new(Some(text), span);
         }
         let value = match self.value() {
@@ -342,7 +342,7 @@ impl<'t> Cursor<'t> {
     pub(crate) fn item(self, node: NodeId) -> Self {
         Self {
             node: Some(node),
-            at: self.mark(head(self.tree, node)),
+            at: self.mark(item_span(self.tree, node)),
             ..self
         }
     }
@@ -383,7 +383,7 @@ impl<'t> Cursor<'t> {
 }
 
 /// The span that represents a list item: the first entry of a map, otherwise the item itself.
-fn head(tree: &Tree<'_>, node: NodeId) -> Span {
+fn item_span(tree: &Tree<'_>, node: NodeId) -> Span {
     let span = tree.span(node);
     if let NodeKind::Mapping(pairs) = tree.node(node).kind
         && let Some((key, value)) = pairs.first()

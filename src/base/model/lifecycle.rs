@@ -137,12 +137,12 @@ pub fn classification_at<'a>(
     now: Time,
 ) -> CurrentClassification<'a> {
     if !lifecycle.is_empty() {
-        return last_begun(lifecycle, now);
+        return classify_by_stages(lifecycle, now);
     }
     if classification.is_none() && expiration.is_none() {
         return CurrentClassification::Known(Classification::Supported);
     }
-    last_begun(&implied_stages(classification, expiration), now)
+    classify_by_stages(&implied_stages(classification, expiration), now)
 }
 
 /// All times at which the classification of a version changes, in order, with what it changes to. A
@@ -162,10 +162,10 @@ pub fn transitions<'a>(
     let mut starts: Vec<Time> = stages.iter().filter_map(|stage| stage.start).collect();
     starts.sort_unstable();
     starts.dedup();
-    let mut before = last_begun(stages, Time::MIN);
+    let mut before = classify_by_stages(stages, Time::MIN);
     let mut transitions = Vec::new();
     for start in starts {
-        let after = last_begun(stages, Time::from_unix(start.unix().saturating_add(1)));
+        let after = classify_by_stages(stages, Time::from_unix(start.unix().saturating_add(1)));
         if after != before {
             transitions.push((start, after));
             before = after;
@@ -189,7 +189,7 @@ fn implied_stages(classification: Option<&str>, expiration: Option<Time>) -> [St
     ]
 }
 
-fn last_begun<'a>(stages: &[Stage<'a>], now: Time) -> CurrentClassification<'a> {
+fn classify_by_stages<'a>(stages: &[Stage<'a>], now: Time) -> CurrentClassification<'a> {
     stages
         .iter()
         .rfind(|stage| stage.start.is_none_or(|start| start < now))

@@ -163,18 +163,18 @@ pub fn subdomain_faults(name: &str) -> Vec<NameFault> {
 pub fn label_faults(name: &str) -> Vec<NameFault> {
     let part = NamePart::Whole;
     let empty = name.is_empty().then_some(NameFault::Empty { part });
-    too_long(name, part, MAX_LABEL_BYTES)
+    check_length(name, part, MAX_LABEL_BYTES)
         .into_iter()
-        .chain(empty.or_else(|| characters(name, part, Alphabet::Label)))
+        .chain(empty.or_else(|| check_characters(name, part, Alphabet::Label)))
         .collect()
 }
 
 /// Validates a label value, which may be empty (`docs/gardener/cloudprofile.md#names`).
 pub fn label_value_faults(value: &str) -> Vec<NameFault> {
     let part = NamePart::Whole;
-    too_long(value, part, MAX_LABEL_BYTES)
+    check_length(value, part, MAX_LABEL_BYTES)
         .into_iter()
-        .chain(characters(value, part, Alphabet::Qualified))
+        .chain(check_characters(value, part, Alphabet::Qualified))
         .collect()
 }
 
@@ -199,8 +199,8 @@ pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
     if name.is_empty() {
         faults.extend([NameFault::Empty { part }; 2]);
     } else {
-        faults.extend(too_long(name, part, MAX_LABEL_BYTES));
-        faults.extend(characters(name, part, Alphabet::Qualified));
+        faults.extend(check_length(name, part, MAX_LABEL_BYTES));
+        faults.extend(check_characters(name, part, Alphabet::Qualified));
     }
     faults
 }
@@ -231,21 +231,22 @@ pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
                 .unwrap_or(NameFault::Prefixed),
         );
     }
-    too_long(name, part, MAX_LABEL_BYTES).or_else(|| characters(name, part, Alphabet::Qualified))
+    check_length(name, part, MAX_LABEL_BYTES)
+        .or_else(|| check_characters(name, part, Alphabet::Qualified))
 }
 
 fn subdomain_part_faults(name: &str, part: NamePart) -> impl Iterator<Item = NameFault> {
     let form = if name.is_empty() {
         Some(NameFault::Empty { part })
     } else {
-        characters(name, part, Alphabet::Subdomain)
+        check_characters(name, part, Alphabet::Subdomain)
     };
-    too_long(name, part, MAX_SUBDOMAIN_BYTES)
+    check_length(name, part, MAX_SUBDOMAIN_BYTES)
         .into_iter()
         .chain(form)
 }
 
-fn too_long(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFault> {
+fn check_length(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFault> {
     (name.len() > max_bytes).then_some(NameFault::TooLong {
         part,
         bytes: name.len(),
@@ -254,7 +255,7 @@ fn too_long(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFault> {
 }
 
 /// The first invalid character. Any number of them counts as one error.
-fn characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<NameFault> {
+fn check_characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<NameFault> {
     if let Some(found) = name.chars().find(|c| !allowed.contains(*c)) {
         return Some(NameFault::BadCharacter {
             part,

@@ -23,7 +23,7 @@ pub fn compare_naturally(a: &str, b: &str) -> Ordering {
             (_, []) => return Ordering::Greater,
             ([x, ..], [y, ..]) if x.is_ascii_digit() && y.is_ascii_digit() => {
                 let ((number_left, rest_left), (number_right, rest_right)) =
-                    (number(left), number(right));
+                    (split_number(left), split_number(right));
                 let order = number_left
                     .len()
                     .cmp(&number_right.len())
@@ -44,7 +44,7 @@ pub fn compare_naturally(a: &str, b: &str) -> Ordering {
 }
 
 /// Splits off the leading number, without leading zeros.
-fn number(text: &[u8]) -> (&[u8], &[u8]) {
+fn split_number(text: &[u8]) -> (&[u8], &[u8]) {
     let end = text
         .iter()
         .position(|byte| !byte.is_ascii_digit())

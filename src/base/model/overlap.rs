@@ -74,7 +74,7 @@ pub(crate) fn supported_overlaps_in(
             .or_default()
             .add((index, parsed), version);
     }
-    minors.retain(|_, minor| minor.several);
+    minors.retain(|_, minor| minor.has_distinct_versions);
     minors.values_mut().for_each(MinorVersionPeers::sort);
     let mut overlaps = Vec::new();
     for (subject, version) in versions.iter().enumerate() {
@@ -91,7 +91,7 @@ pub(crate) fn supported_overlaps_in(
         };
         let reason = |peer: usize| {
             let other = versions.get(peer)?;
-            Some((peer, overlap(version, other)?))
+            Some((peer, find_overlap_reason(version, other)?))
         };
         let overlapping = minor.overlapping(version);
         let equal = minor.equal.get(&parsed).into_iter().flatten();
@@ -123,12 +123,12 @@ type Peer<'t> = (usize, Version<'t>);
 #[derive(Default)]
 struct MinorVersionPeers<'t> {
     /// Whether there are two different versions.
-    several: bool,
+    has_distinct_versions: bool,
     all: Vec<Peer<'t>>,
     /// The positions of each version: one does not overlap with itself.
     equal: BTreeMap<Version<'t>, Vec<usize>>,
     /// The versions that list no lifecycle.
-    open: Vec<Peer<'t>>,
+    without_lifecycle: Vec<Peer<'t>>,
     /// Versions whose lifecycle never ends the support, by its begin.
     endless: Vec<(Option<Time>, Peer<'t>)>,
     /// Versions whose lifecycle ends the support, by its end.
@@ -137,11 +137,11 @@ struct MinorVersionPeers<'t> {
 
 impl<'t> MinorVersionPeers<'t> {
     fn add(&mut self, peer: Peer<'t>, version: &ExpirableVersion<'t>) {
-        self.several |= self.all.first().is_some_and(|first| first.1 != peer.1);
+        self.has_distinct_versions |= self.all.first().is_some_and(|first| first.1 != peer.1);
         self.all.push(peer);
         self.equal.entry(peer.1).or_default().push(peer.0);
-        match support(version) {
-            _ if version.stages().is_empty() => self.open.push(peer),
+        match find_support_period(version) {
+            _ if version.stages().is_empty() => self.without_lifecycle.push(peer),
             Some(SupportPeriod { begin, end: None }) => {
                 self.endless.push((begin.start_time.time(), peer));
             }
@@ -160,7 +160,7 @@ impl<'t> MinorVersionPeers<'t> {
 
     /// The peers that overlap with a version, itself among them.
     fn overlapping(&self, version: &ExpirableVersion<'t>) -> Peers<'_, 't> {
-        let (endless, ended): (&[_], &[_]) = match support(version) {
+        let (endless, ended): (&[_], &[_]) = match find_support_period(version) {
             _ if version.stages().is_empty() => {
                 return Peers {
                     plain: &self.all,
@@ -187,7 +187,7 @@ impl<'t> MinorVersionPeers<'t> {
             }
         };
         Peers {
-            plain: &self.open,
+            plain: &self.without_lifecycle,
             timed: [endless, ended],
         }
     }
@@ -225,11 +225,14 @@ fn may_be_supported(version: &ExpirableVersion<'_>) -> bool {
             .any(|stage| *stage.classification == supported)
 }
 
-fn overlap(version: &ExpirableVersion<'_>, other: &ExpirableVersion<'_>) -> Option<OverlapReason> {
+fn find_overlap_reason(
+    version: &ExpirableVersion<'_>,
+    other: &ExpirableVersion<'_>,
+) -> Option<OverlapReason> {
     if version.stages().is_empty() || other.stages().is_empty() {
         return Some(OverlapReason::NoLifecycle);
     }
-    let (version, other) = (support(version)?, support(other)?);
+    let (version, other) = (find_support_period(version)?, find_support_period(other)?);
     let (endless, end) = match (version.end, other.end) {
         (None, None) => return Some(OverlapReason::BothEndless),
         (None, Some(end)) => (version, end),
@@ -251,7 +254,7 @@ struct SupportPeriod<'a, 't> {
     end: Option<&'a LifecycleStage<'t>>,
 }
 
-fn support<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<SupportPeriod<'a, 't>> {
+fn find_support_period<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<SupportPeriod<'a, 't>> {
     let stages = version.stages();
     let begin = stages
         .iter()
@@ -432,7 +435,7 @@ mod tests {
                     && Version::parse(*version.version) != Version::parse(*other.version)
             });
             let peers: Vec<(usize, OverlapReason)> = others
-                .filter_map(|(peer, other)| Some((peer, overlap(version, other)?)))
+                .filter_map(|(peer, other)| Some((peer, find_overlap_reason(version, other)?)))
                 .collect();
             if !peers.is_empty() {
                 expected.push(Overlaps {

@@ -313,7 +313,7 @@ impl fmt::Display for Path<'_> {
 
 /// The path of a printed text, for tests whose names hold no dots and brackets.
 #[cfg(test)]
-pub(crate) fn read(printed: &str) -> FieldPath {
+pub(crate) fn parse_printed_path(printed: &str) -> FieldPath {
     let path = printed
         .split(['.', '['])
         .fold(FieldPath::ROOT, |path, step| {

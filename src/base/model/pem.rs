@@ -74,7 +74,7 @@ fn first_block(text: &[u8]) -> Option<PemBlock<'_>> {
         match block_before(rest, end) {
             BlockParseResult::Block(block) => return Some(block),
             BlockParseResult::Malformed => rest = &rest[end + END.len()..],
-            BlockParseResult::Hopeless => return None,
+            BlockParseResult::Abort => return None,
         }
     }
 }
@@ -84,7 +84,7 @@ enum BlockParseResult<'a> {
     /// Not a block, but there may be one further on.
     Malformed,
     /// The END line was taken for a header. Go does not look any further then.
-    Hopeless,
+    Abort,
 }
 
 /// Tries the block whose END line begins, with the line break before it, at `end`.
@@ -95,14 +95,14 @@ fn block_before(text: &[u8], end: usize) -> BlockParseResult<'_> {
     if begin > 0 && text[begin - 1] != b'\n' {
         return BlockParseResult::Malformed;
     }
-    let (first, mut body) = line(text, begin + BEGIN.len());
+    let (first, mut body) = read_line(text, begin + BEGIN.len());
     let Some(label) = first.strip_suffix(DASHES) else {
         return BlockParseResult::Malformed;
     };
     // Headers are lines with a colon, which base64 does not have.
     let mut headers = false;
     while body <= end + 1 {
-        let (header, next) = line(text, body);
+        let (header, next) = read_line(text, body);
         if !header.contains(&b':') {
             break;
         }
@@ -112,12 +112,12 @@ fn block_before(text: &[u8], end: usize) -> BlockParseResult<'_> {
     // The END line may follow at once, so that its line break is that of the line before; but not
     // after headers.
     if body > end + 1 {
-        return BlockParseResult::Hopeless;
+        return BlockParseResult::Abort;
     }
     if body > end && headers {
         return BlockParseResult::Malformed;
     }
-    if !is_end_of(label, &text[end + END.len()..]) {
+    if !is_end_line(label, &text[end + END.len()..]) {
         return BlockParseResult::Malformed;
     }
     match decode_base64(&text[body.min(end)..end]) {
@@ -127,15 +127,15 @@ fn block_before(text: &[u8], end: usize) -> BlockParseResult<'_> {
 }
 
 /// Whether a text continues `-----END ` as the end of a block with this label does.
-fn is_end_of(label: &[u8], text: &[u8]) -> bool {
+fn is_end_line(label: &[u8], text: &[u8]) -> bool {
     text.strip_prefix(label)
         .and_then(|rest| rest.strip_prefix(DASHES))
-        .is_some_and(|rest| line(rest, 0).0.is_empty())
+        .is_some_and(|rest| read_line(rest, 0).0.is_empty())
 }
 
 /// The line that begins at `start`, without its line break and the blanks before that, and the
 /// beginning of the next one.
-fn line(text: &[u8], start: usize) -> (&[u8], usize) {
+fn read_line(text: &[u8], start: usize) -> (&[u8], usize) {
     let rest = &text[start.min(text.len())..];
     let (mut line, next) = match memchr::memchr(b'\n', rest) {
         Some(length) => (&rest[..length], start + length + 1),

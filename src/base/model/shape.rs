@@ -91,7 +91,7 @@ pub fn check_with_preview(
     object: NodeId,
     root: &'static Type,
 ) -> Vec<ShapeProblem> {
-    walk(tree, object, root, &Path::ROOT, true)
+    check_object(tree, object, root, &Path::ROOT, true)
 }
 
 /// Like [`check`], for a nested object. Paths start at the enclosing object.
@@ -102,10 +102,10 @@ pub fn check_at(
     root: &'static Type,
     path: &Path<'_>,
 ) -> Vec<ShapeProblem> {
-    walk(tree, object, root, path, false)
+    check_object(tree, object, root, path, false)
 }
 
-fn walk(
+fn check_object(
     tree: &Tree<'_>,
     object: NodeId,
     root: &'static Type,
@@ -138,7 +138,7 @@ impl ShapeChecker<'_> {
     #[inline(always)]
     fn value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
         // Most values are strings in string fields.
-        if !matches!(shape, Shape::String) || self.tree.sure_text(node).is_none() {
+        if !matches!(shape, Shape::String) || self.tree.obvious_string(node).is_none() {
             self.check_value(node, key, shape, path);
         }
     }
@@ -156,10 +156,10 @@ impl ShapeChecker<'_> {
             (Shape::Float64, NodeValue::Int(_) | NodeValue::Float(_))
             | (Shape::IntOrString, NodeValue::String(_)) => None,
             (Shape::Int32 | Shape::IntOrString, NodeValue::Int(_) | NodeValue::Float(_)) => {
-                integer(value, i32::MIN.into(), i32::MAX.into())
+                check_integer(value, i32::MIN.into(), i32::MAX.into())
             }
             (Shape::Int64, NodeValue::Int(_) | NodeValue::Float(_)) => {
-                integer(value, i64::MIN, i64::MAX)
+                check_integer(value, i64::MIN, i64::MAX)
             }
             (Shape::Time, NodeValue::String(text)) => Time::parse(text).err().map(ShapeKind::Time),
             (Shape::Duration, NodeValue::String(text)) => {
@@ -173,8 +173,8 @@ impl ShapeChecker<'_> {
             (Shape::Map(inner), NodeValue::Mapping) => return self.map(node, inner, path),
             (Shape::Object(schema), NodeValue::Mapping) => return self.object(node, schema, path),
             _ => Some(ShapeKind::WrongType {
-                expected: expected(shape),
-                found: found(value),
+                expected: to_expected_type(shape),
+                found: to_actual_value(value),
             }),
         };
         // The type of a templated or encrypted value is unknown until it is substituted.
@@ -261,7 +261,7 @@ impl ShapeChecker<'_> {
     }
 }
 
-fn integer(value: NodeValue<'_>, min: i64, max: i64) -> Option<ShapeKind> {
+fn check_integer(value: NodeValue<'_>, min: i64, max: i64) -> Option<ShapeKind> {
     let whole = match value {
         NodeValue::Int(value) => value,
         // Floats above 2⁵³ have no fraction, and the range check rejects those above 2⁶³.
@@ -277,7 +277,7 @@ fn integer(value: NodeValue<'_>, min: i64, max: i64) -> Option<ShapeKind> {
         .then_some(ShapeKind::OutOfRange { range: (min, max) })
 }
 
-fn expected(shape: &Shape) -> ExpectedType {
+fn to_expected_type(shape: &Shape) -> ExpectedType {
     match shape {
         Shape::String => ExpectedType::String,
         Shape::Bool => ExpectedType::Bool,
@@ -294,7 +294,7 @@ fn expected(shape: &Shape) -> ExpectedType {
     }
 }
 
-fn found(value: NodeValue<'_>) -> ActualValue {
+fn to_actual_value(value: NodeValue<'_>) -> ActualValue {
     match value {
         NodeValue::Bool(value) => ActualValue::Bool(value),
         NodeValue::Int(_) | NodeValue::Float(_) => ActualValue::Number,

@@ -2,14 +2,14 @@
 
 /// The longest text that is compared, in bytes: comparing costs the product of the lengths, and
 /// names have at most 253.
-const LONGEST: usize = 512;
+const MAX_BYTES: usize = 512;
 
 /// A longer difference is not a typing mistake.
-const MOST: usize = 5;
+const MAX_DISTANCE: usize = 5;
 
 /// The closest candidate that a typo could explain. Differences in case count least.
 pub fn near<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    measured(text, candidates)
+    measure_candidates(text, candidates)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, candidate)| candidate)
 }
@@ -21,7 +21,7 @@ pub fn unique_closest_match<'a>(
 ) -> Option<&'a str> {
     let mut nearest: Option<(usize, &str)> = None;
     let mut tied = false;
-    for (distance, candidate) in measured(text, candidates) {
+    for (distance, candidate) in measure_candidates(text, candidates) {
         match nearest {
             Some((least, _)) if distance > least => {}
             Some((least, known)) if distance == least => tied |= known != candidate,
@@ -32,7 +32,7 @@ pub fn unique_closest_match<'a>(
 }
 
 /// The candidates that a typo could explain, with their edit distances.
-fn measured<'a>(
+fn measure_candidates<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> impl Iterator<Item = (usize, &'a str)> {
@@ -49,7 +49,7 @@ fn measured<'a>(
         // A third of the letters may differ: `machineTypos` is near `machineTypes`, `foo` is near
         // nothing.
         .filter(|(distance, candidate)| {
-            *distance <= MOST && *distance * 3 <= candidate.chars().count().max(3)
+            *distance <= MAX_DISTANCE && *distance * 3 <= candidate.chars().count().max(3)
         })
 }
 
@@ -70,7 +70,7 @@ fn same_numbers(a: &str, b: &str) -> bool {
 
 /// Tests a cheap lower bound on the edit distance: the difference in length, or the missing letters.
 fn may_be_near(text: &str, candidate: &str) -> bool {
-    if text.len().max(candidate.len()) > LONGEST {
+    if text.len().max(candidate.len()) > MAX_BYTES {
         return false;
     }
     let (a, b) = (text.chars().count(), candidate.chars().count());
@@ -87,14 +87,14 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
 /// letter.
 pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
     a.len().abs_diff(b.len()) <= 4
-        && a.len() <= LONGEST
+        && a.len() <= MAX_BYTES
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
 /// Whether `name` is a typo of a region or zone. Different numbers or short words denote different
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
-pub fn is_place_slip(name: &str, region: &str) -> bool {
+pub fn is_location_typo(name: &str, region: &str) -> bool {
     let (name, region) = (name.to_lowercase(), region.to_lowercase());
     let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {
         text.split(|character| !belongs(character))
@@ -115,11 +115,13 @@ pub fn is_place_slip(name: &str, region: &str) -> bool {
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{differs_by_one_typo as slip, unique_closest_match as only};
+pub use self::{
+    differs_by_one_typo as slip, is_location_typo as is_place_slip, unique_closest_match as only,
+};
 
 #[cfg(test)]
 mod tests {
-    use super::{is_place_slip, near, unique_closest_match};
+    use super::{is_location_typo, near, unique_closest_match};
 
     #[test]
     fn two_names_that_are_as_near_leave_open_what_was_meant() {
@@ -162,7 +164,7 @@ mod tests {
             ("eu-de1", "eu-de-1"),
             ("frankfur-1", "frankfurt-1"),
         ] {
-            assert!(is_place_slip(name, region), "{name} {region}");
+            assert!(is_location_typo(name, region), "{name} {region}");
         }
         let others = [
             ("eu-de-2", "eu-de-1"),
@@ -172,7 +174,7 @@ mod tests {
             ("eu-11", "eu-1-1"),
         ];
         for (name, region) in others {
-            assert!(!is_place_slip(name, region), "{name} {region}");
+            assert!(!is_location_typo(name, region), "{name} {region}");
         }
     }
 }

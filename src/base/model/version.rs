@@ -47,9 +47,9 @@ impl<'a> Version<'a> {
             text.bytes().rposition(is_dot)?,
         );
         Some(Version {
-            major: number(&text[..first])?,
-            minor: number(text.get(first + 1..last)?)?,
-            patch: number(&text[last + 1..])?,
+            major: parse_number(&text[..first])?,
+            minor: parse_number(text.get(first + 1..last)?)?,
+            patch: parse_number(&text[last + 1..])?,
             pre: "",
             build: "",
         })
@@ -68,9 +68,9 @@ impl<'a> Version<'a> {
             return None;
         }
         let mut groups = core.strip_prefix('v').unwrap_or(core).split('.');
-        let major = number(groups.next()?)?;
-        let minor = groups.next().map_or(Some(0), number)?;
-        let patch = groups.next().map_or(Some(0), number)?;
+        let major = parse_number(groups.next()?)?;
+        let minor = groups.next().map_or(Some(0), parse_number)?;
+        let patch = groups.next().map_or(Some(0), parse_number)?;
         if groups.next().is_some() {
             return None;
         }
@@ -157,7 +157,7 @@ pub(super) fn cmp_pre_release(left: &str, right: &str) -> Ordering {
             (Some(_), None) => Ordering::Greater,
             // Digits that do not fit 64 bits count as text, so a failed `number` is not a mistake
             // here.
-            (Some(left), Some(right)) => match (number(left), number(right)) {
+            (Some(left), Some(right)) => match (parse_number(left), parse_number(right)) {
                 (Some(left), Some(right)) => left.cmp(&right),
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
@@ -171,7 +171,7 @@ pub(super) fn cmp_pre_release(left: &str, right: &str) -> Ordering {
 }
 
 /// A run of decimal digits that fits 64 bits. (`u64::from_str` alone would accept a leading `+`.)
-pub(super) fn number(text: &str) -> Option<u64> {
+pub(super) fn parse_number(text: &str) -> Option<u64> {
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         text.parse().ok()
     } else {

@@ -72,7 +72,7 @@ const CONSTRUCTED: u8 = 0xA0;
 pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
     let mut reader = DerReader(der);
     let mut parts = reader.list(SEQUENCE).ok_or_else(|| {
-        let is_cut = header(der).is_some_and(|(_, start, length)| der.len() - start < length);
+        let is_cut = parse_header(der).is_some_and(|(_, start, length)| der.len() - start < length);
         if is_cut || der.len() < 2 {
             X509Error::Truncated
         } else {
@@ -119,7 +119,7 @@ fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), X509E
     check_name(&mut signed)?;
     let mut validity = signed.list(SEQUENCE).ok_or(Unreadable("validity"))?;
     for _ in 0..2 {
-        if !validity.any().is_some_and(is_time) {
+        if !validity.read_element().is_some_and(is_time) {
             return Err(Unreadable("validity"));
         }
     }
@@ -130,7 +130,7 @@ fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), X509E
     }
     for id in 1..=2 {
         if signed.has(SIMPLE + id) {
-            signed.any().ok_or(MALFORMED)?;
+            signed.read_element().ok_or(MALFORMED)?;
         }
     }
     if version == 2 && signed.has(CONSTRUCTED + 3) {
@@ -145,8 +145,8 @@ struct DerReader<'a>(&'a [u8]);
 
 impl<'a> DerReader<'a> {
     /// The tag and the contents of the next element.
-    fn any(&mut self) -> Option<(u8, &'a [u8])> {
-        let (tag, start, length) = header(self.0)?;
+    fn read_element(&mut self) -> Option<(u8, &'a [u8])> {
+        let (tag, start, length) = parse_header(self.0)?;
         let (contents, rest) = self.0[start..].split_at_checked(length)?;
         self.0 = rest;
         Some((tag, contents))
@@ -154,7 +154,7 @@ impl<'a> DerReader<'a> {
 
     /// The contents of the next element if it has the tag.
     fn read(&mut self, tag: u8) -> Option<&'a [u8]> {
-        let (actual_tag, contents) = self.any()?;
+        let (actual_tag, contents) = self.read_element()?;
         (actual_tag == tag).then_some(contents)
     }
 
@@ -223,13 +223,13 @@ impl<'a> DerReader<'a> {
     fn algorithm(mut self) -> Option<(&'a [u8], Self)> {
         let id = self.oid()?;
         let parameters = self;
-        (self.0.is_empty() || self.any().is_some()).then_some((id, parameters))
+        (self.0.is_empty() || self.read_element().is_some()).then_some((id, parameters))
     }
 }
 
 /// The tag of the first element, where its contents start and how long they are. Lengths take as few
 /// bytes as possible, and tags one.
-fn header(data: &[u8]) -> Option<(u8, usize, usize)> {
+fn parse_header(data: &[u8]) -> Option<(u8, usize, usize)> {
     let [tag, first, rest @ ..] = data else {
         return None;
     };
@@ -263,7 +263,7 @@ fn check_name(signed: &mut DerReader<'_>) -> Result<(), X509Error> {
         while !set.0.is_empty() {
             let mut attribute = set.list(SEQUENCE).ok_or(UNREADABLE)?;
             attribute.oid().ok_or(UNREADABLE)?;
-            if !is_text(attribute.any().ok_or(UNREADABLE)?) {
+            if !is_text(attribute.read_element().ok_or(UNREADABLE)?) {
                 return Err(X509Error::NonTextName);
             }
         }
@@ -391,7 +391,7 @@ const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
     }),
     (b"\x55\x1d\x11", "2.5.29.17", |value| {
         is_list(value, |name| {
-            name.any()
+            name.read_element()
                 .is_some_and(|name| is_name(name, |address| matches!(address.len(), 4 | 16)))
         })
     }),
@@ -411,7 +411,7 @@ const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
     (b"\x55\x1d\x23", "2.5.29.35", |mut value| {
         value
             .list(SEQUENCE)
-            .is_some_and(|mut parts| !parts.has(SIMPLE) || parts.any().is_some())
+            .is_some_and(|mut parts| !parts.has(SIMPLE) || parts.read_element().is_some())
     }),
     (b"\x55\x1d\x25", "2.5.29.37", |value| {
         is_list(value, |usage| usage.oid().is_some())
@@ -421,7 +421,8 @@ const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
         "1.3.6.1.5.5.7.1.1",
         |value| {
             is_list_of_lists(value, |access| {
-                access.oid().is_some() && (!access.has(SIMPLE + 6) || access.any().is_some())
+                access.oid().is_some()
+                    && (!access.has(SIMPLE + 6) || access.read_element().is_some())
             })
         },
     ),
@@ -441,7 +442,7 @@ fn is_list_of_lists(value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) 
 /// Whether all URIs before the first other name can be read.
 fn is_uris(mut names: DerReader<'_>) -> bool {
     while names.has(SIMPLE + 6) {
-        if names.any().is_none() {
+        if names.read_element().is_none() {
             return false;
         }
     }
@@ -470,7 +471,7 @@ fn is_basic_constraints(mut value: DerReader<'_>) -> bool {
     let Some(mut parts) = value.list(SEQUENCE) else {
         return false;
     };
-    if parts.has(BOOLEAN) && !parts.any().is_some_and(is_flag) {
+    if parts.has(BOOLEAN) && !parts.read_element().is_some_and(is_flag) {
         return false;
     }
     let fits = |number: &[u8]| !is_negative(number) && number.len() <= 8;
@@ -495,7 +496,7 @@ fn is_name_constraints(mut value: DerReader<'_>) -> bool {
             let is_subtree = |subtrees: &mut DerReader<'_>| {
                 let name = subtrees
                     .list(SEQUENCE)
-                    .and_then(|mut subtree| subtree.any());
+                    .and_then(|mut subtree| subtree.read_element());
                 name.is_some_and(|name| is_name(name, is_network))
             };
             if !list.all(is_subtree) {
@@ -513,7 +514,7 @@ fn check_extensions(mut part: DerReader<'_>) -> Result<(), X509Error> {
     while !list.0.is_empty() {
         let mut extension = list.list(SEQUENCE).ok_or(UNREADABLE)?;
         let id = extension.oid().ok_or(UNREADABLE)?;
-        if extension.has(BOOLEAN) && !extension.any().is_some_and(is_flag) {
+        if extension.has(BOOLEAN) && !extension.read_element().is_some_and(is_flag) {
             return Err(UNREADABLE);
         }
         let value = extension.read(OCTET_STRING).ok_or(UNREADABLE)?;

@@ -22,10 +22,10 @@ pub struct Span {
 }
 
 /// The offset bit that marks a span as belonging to another file. See [`Span::elsewhere`].
-const ELSEWHERE: u32 = 1 << 31;
+const OTHER_FILE_BIT: u32 = 1 << 31;
 
 /// The maximum size of a source file, in bytes.
-pub const LONGEST: u32 = ELSEWHERE - 1;
+pub const LONGEST: u32 = OTHER_FILE_BIT - 1;
 
 impl Span {
     /// Creates a span. Offsets saturate at [`LONGEST`]; callers reject larger files.
@@ -44,23 +44,23 @@ impl Span {
     #[must_use]
     pub const fn elsewhere(self) -> Self {
         Self {
-            start: self.start | ELSEWHERE,
-            end: self.end | ELSEWHERE,
+            start: self.start | OTHER_FILE_BIT,
+            end: self.end | OTHER_FILE_BIT,
         }
     }
 
     /// Whether the span was marked by [`Span::elsewhere`].
     #[must_use]
     pub const fn is_elsewhere(self) -> bool {
-        self.start & ELSEWHERE != 0
+        self.start & OTHER_FILE_BIT != 0
     }
 
     /// Removes the mark of [`Span::elsewhere`].
     #[must_use]
     pub const fn unmarked(self) -> Self {
         Self {
-            start: self.start & !ELSEWHERE,
-            end: self.end & !ELSEWHERE,
+            start: self.start & !OTHER_FILE_BIT,
+            end: self.end & !OTHER_FILE_BIT,
         }
     }
 
@@ -163,13 +163,13 @@ fn relative_to<'p>(path: &'p str, root: &str) -> Option<&'p str> {
 
 /// The number of leading directories that two paths share.
 fn common_directories(a: &str, b: &str) -> usize {
-    directories(a)
-        .zip(directories(b))
+    split_directories(a)
+        .zip(split_directories(b))
         .take_while(|(a, b)| a == b)
         .count()
 }
 
-fn directories(name: &str) -> impl Iterator<Item = &str> {
+fn split_directories(name: &str) -> impl Iterator<Item = &str> {
     let directory = name.rsplit_once('/').map_or("", |(directory, _)| directory);
     directory.split('/').filter(|part| !part.is_empty())
 }
@@ -383,7 +383,7 @@ impl Source {
     #[must_use]
     pub fn nearness(&self, other: &Self) -> (usize, usize, Reverse<usize>) {
         let common = common_directories(self.path(), other.path());
-        let depth = |source: &Self| directories(source.path()).count();
+        let depth = |source: &Self| split_directories(source.path()).count();
         (
             common,
             common_directories(self.place(), other.place()),
@@ -393,13 +393,13 @@ impl Source {
 
     /// Whether the directory of `other` contains this file, at any depth.
     pub(crate) fn is_below_directory_of(&self, other: &Self) -> bool {
-        common_directories(self.path(), other.path()) == directories(other.path()).count()
+        common_directories(self.path(), other.path()) == split_directories(other.path()).count()
     }
 
     /// Whether `other` is in the same directory.
     #[must_use]
     pub fn is_beside(&self, other: &Self) -> bool {
-        directories(self.path()).eq(directories(other.path()))
+        split_directories(self.path()).eq(split_directories(other.path()))
     }
 
     /// The contents, with their original line endings.

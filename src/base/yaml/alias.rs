@@ -41,7 +41,7 @@ impl ExpansionCounter<'_, '_> {
         self.aliased += u64::from(through_alias);
         if self.aliased > 100
             && self.decoded > 1000
-            && ratio(self.aliased, self.decoded) > allowed_alias_ratio(self.decoded)
+            && compute_ratio(self.aliased, self.decoded) > allowed_alias_ratio(self.decoded)
         {
             return Err((ProblemKind::AliasBudget, id));
         }
@@ -86,7 +86,7 @@ impl ExpansionCounter<'_, '_> {
 }
 
 #[allow(clippy::cast_precision_loss, reason = "counts stay far below 2^52")]
-fn ratio(part: u64, whole: u64) -> f64 {
+fn compute_ratio(part: u64, whole: u64) -> f64 {
     part as f64 / whole as f64
 }
 
@@ -98,6 +98,6 @@ fn allowed_alias_ratio(decoded: u64) -> f64 {
     match decoded {
         ..=LOW => 0.99,
         HIGH.. => 0.10,
-        _ => 0.99 - 0.89 * ratio(decoded - LOW, HIGH - LOW),
+        _ => 0.99 - 0.89 * compute_ratio(decoded - LOW, HIGH - LOW),
     }
 }

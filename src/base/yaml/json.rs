@@ -29,7 +29,10 @@ pub(super) enum JsonStreamEnd {
 }
 
 /// Parses a stream of JSON values.
-pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> JsonStreamEnd {
+pub(super) fn parse_stream<'s>(
+    text: &'s str,
+    documents: &mut Vec<YamlDocument<'s>>,
+) -> JsonStreamEnd {
     let mut offset = 0;
     // The file may start with characters that are not JSON whitespace.
     let mut start = text.len() - skip_preamble(text).len();
@@ -44,7 +47,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
             .map_or(rest, |last: &YamlDocument<'_>| last.span.len().min(rest));
         let mut parser = JsonParser {
             text,
-            at: start,
+            offset: start,
             tree: Tree::with_capacity(text, bytes, true),
             problems: Vec::new(),
             pending: Vec::new(),
@@ -60,7 +63,11 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
             }
             parser.problems.push(problem);
         }
-        let end = if incomplete { text.len() } else { parser.at };
+        let end = if incomplete {
+            text.len()
+        } else {
+            parser.offset
+        };
         let empty = parser
             .tree
             .root
@@ -83,11 +90,11 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
             return JsonStreamEnd::Done;
         }
         offset = end;
-        start = blanks(text.as_bytes(), end);
+        start = skip_whitespace(text.as_bytes(), end);
     }
 }
 
-fn blanks(bytes: &[u8], from: usize) -> usize {
+fn skip_whitespace(bytes: &[u8], from: usize) -> usize {
     from + bytes[from..]
         .iter()
         .take_while(|byte| matches!(byte, b' ' | b'\t' | b'\n' | b'\r'))
@@ -96,7 +103,7 @@ fn blanks(bytes: &[u8], from: usize) -> usize {
 
 struct JsonParser<'s> {
     text: &'s str,
-    at: usize,
+    offset: usize,
     tree: Tree<'s>,
     problems: Vec<SyntaxProblem>,
     /// Children of all open collections, in order.
@@ -105,25 +112,25 @@ struct JsonParser<'s> {
 
 impl<'s> JsonParser<'s> {
     fn peek(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+        self.text.as_bytes().get(self.offset).copied()
     }
 
     fn skip(&mut self) {
-        self.at = blanks(self.text.as_bytes(), self.at);
+        self.offset = skip_whitespace(self.text.as_bytes(), self.offset);
     }
 
     /// Reports an unexpected character, as Go does.
     fn unexpected(&self, context: &str) -> SyntaxProblem {
-        let reason = match self.text[self.at..].chars().next() {
+        let reason = match self.text[self.offset..].chars().next() {
             None => "unexpected end of JSON input".to_owned(),
             Some(character) => format!("invalid character {character:?} {context}"),
         };
-        SyntaxProblem::new(ProblemKind::JsonSyntax(reason), Span::at(self.at))
+        SyntaxProblem::new(ProblemKind::JsonSyntax(reason), Span::at(self.offset))
     }
 
     /// The bytes from an offset up to here.
     fn since(&self, start: usize) -> Span {
-        Span::new(start, self.at)
+        Span::new(start, self.offset)
     }
 
     fn push_scalar(&mut self, text: Cow<'_, str>, style: Style, start: usize) -> NodeId {
@@ -134,7 +141,7 @@ impl<'s> JsonParser<'s> {
 
     /// Depth is bounded, so recursion is too.
     fn value(&mut self, depth: usize) -> Result<NodeId, SyntaxProblem> {
-        let start = self.at;
+        let start = self.offset;
         match self.peek() {
             Some(b'"') => {
                 let text = self.string()?;
@@ -144,7 +151,7 @@ impl<'s> JsonParser<'s> {
                 if depth >= MAX_DEPTH {
                     return Err(SyntaxProblem::new(ProblemKind::Depth, Span::at(start)));
                 }
-                self.at += 1;
+                self.offset += 1;
                 let id = self.tree.push_collection(open == b'[', self.since(start));
                 self.tree.root.get_or_insert(id);
                 let first = self.pending.len();
@@ -156,8 +163,8 @@ impl<'s> JsonParser<'s> {
                 if result.is_err() {
                     self.tree.side_tables_mut().open.push(id);
                     let last = self.tree.ids().next_back();
-                    self.at = last
-                        .map_or(self.at, |last| self.tree.span(last).end as usize)
+                    self.offset = last
+                        .map_or(self.offset, |last| self.tree.span(last).end as usize)
                         .max(start + 1);
                 }
                 let span = self.since(start);
@@ -170,7 +177,7 @@ impl<'s> JsonParser<'s> {
             }
             Some(b'-' | b'0'..=b'9') => {
                 self.number()?;
-                let text = &self.text[start..self.at];
+                let text = &self.text[start..self.offset];
                 if matches!(json_literal(text), ResolvedScalar::Float(value) if !value.is_finite())
                 {
                     let problem = SyntaxProblem::new(ProblemKind::NotFinite, self.since(start));
@@ -191,7 +198,7 @@ impl<'s> JsonParser<'s> {
                             char::from(expected)
                         )));
                     }
-                    self.at += 1;
+                    self.offset += 1;
                 }
                 Ok(self.push_scalar(Cow::Borrowed(word), Style::Plain, start))
             }
@@ -200,7 +207,7 @@ impl<'s> JsonParser<'s> {
     }
 
     fn items(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
-        self.each(b']', "after array element", |parser| {
+        self.parse_elements(b']', "after array element", |parser| {
             // The node of a broken element is kept too.
             let next = parser.tree.next();
             let result = parser.value(depth + 1);
@@ -212,16 +219,16 @@ impl<'s> JsonParser<'s> {
     }
 
     fn pairs(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
-        self.each(b'}', "after object key:value pair", |parser| {
+        self.parse_elements(b'}', "after object key:value pair", |parser| {
             if parser.peek() != Some(b'"') {
                 return Err(parser.unexpected("looking for beginning of object key string"));
             }
             let key = parser.value(depth + 1)?;
-            let after_key = parser.at;
+            let after_key = parser.offset;
             parser.skip();
             let (value, result) = if parser.peek() == Some(b':') {
-                parser.at += 1;
-                let after_colon = parser.at;
+                parser.offset += 1;
+                let after_colon = parser.offset;
                 parser.skip();
                 let next = parser.tree.next();
                 let result = parser.value(depth + 1).map(drop);
@@ -241,7 +248,7 @@ impl<'s> JsonParser<'s> {
     }
 
     /// Parses comma-separated elements up to the closing bracket.
-    fn each(
+    fn parse_elements(
         &mut self,
         close: u8,
         after: &str,
@@ -249,16 +256,16 @@ impl<'s> JsonParser<'s> {
     ) -> Result<(), SyntaxProblem> {
         self.skip();
         if self.peek() == Some(close) {
-            self.at += 1;
+            self.offset += 1;
             return Ok(());
         }
         loop {
             element(self)?;
             self.skip();
             match self.peek() {
-                Some(b',') => self.at += 1,
+                Some(b',') => self.offset += 1,
                 Some(byte) if byte == close => {
-                    self.at += 1;
+                    self.offset += 1;
                     return Ok(());
                 }
                 _ => return Err(self.unexpected(after)),
@@ -268,30 +275,30 @@ impl<'s> JsonParser<'s> {
     }
 
     fn number(&mut self) -> Result<(), SyntaxProblem> {
-        self.at += usize::from(self.peek() == Some(b'-'));
+        self.offset += usize::from(self.peek() == Some(b'-'));
         if self.peek() == Some(b'0') {
-            self.at += 1;
+            self.offset += 1;
         } else {
             self.digits("in numeric literal")?;
         }
         if self.peek() == Some(b'.') {
-            self.at += 1;
+            self.offset += 1;
             self.digits("after decimal point in numeric literal")?;
         }
         if matches!(self.peek(), Some(b'e' | b'E')) {
-            self.at += 1;
-            self.at += usize::from(matches!(self.peek(), Some(b'+' | b'-')));
+            self.offset += 1;
+            self.offset += usize::from(matches!(self.peek(), Some(b'+' | b'-')));
             self.digits("in exponent of numeric literal")?;
         }
         Ok(())
     }
 
     fn digits(&mut self, context: &str) -> Result<(), SyntaxProblem> {
-        let start = self.at;
+        let start = self.offset;
         while matches!(self.peek(), Some(b'0'..=b'9')) {
-            self.at += 1;
+            self.offset += 1;
         }
-        if self.at == start {
+        if self.offset == start {
             Err(self.unexpected(context))
         } else {
             Ok(())
@@ -300,27 +307,27 @@ impl<'s> JsonParser<'s> {
 
     /// A string; borrowed unless it holds escapes.
     fn string(&mut self) -> Result<Cow<'s, str>, SyntaxProblem> {
-        self.at += 1;
+        self.offset += 1;
         let mut text = Cow::Borrowed("");
         loop {
-            let bytes = &self.text.as_bytes()[self.at..];
+            let bytes = &self.text.as_bytes()[self.offset..];
             let plain = bytes
                 .iter()
                 .position(|byte| matches!(byte, b'"' | b'\\' | 0..0x20))
                 .unwrap_or(bytes.len());
-            let run = &self.text[self.at..self.at + plain];
+            let run = &self.text[self.offset..self.offset + plain];
             match &mut text {
                 Cow::Borrowed("") => text = Cow::Borrowed(run),
                 text => text.to_mut().push_str(run),
             }
-            self.at += plain;
+            self.offset += plain;
             match self.peek() {
                 Some(b'"') => {
-                    self.at += 1;
+                    self.offset += 1;
                     return Ok(text);
                 }
                 Some(b'\\') => {
-                    self.at += 1;
+                    self.offset += 1;
                     let character = self.escape()?;
                     text.to_mut().push(character);
                 }
@@ -338,25 +345,25 @@ impl<'s> JsonParser<'s> {
             Some(b'r') => '\r',
             Some(b't') => '\t',
             Some(b'u') => {
-                self.at += 1;
+                self.offset += 1;
                 let unit = self.unit()?;
                 // A lone surrogate becomes U+FFFD, as in Go.
                 if (0xD800..0xDC00).contains(&unit)
-                    && self.text.as_bytes()[self.at..].starts_with(b"\\u")
+                    && self.text.as_bytes()[self.offset..].starts_with(b"\\u")
                 {
-                    let after_first_unit = self.at;
-                    self.at += 2;
+                    let after_first_unit = self.offset;
+                    self.offset += 2;
                     let low = self.unit()?;
                     if let Some(Ok(character)) = char::decode_utf16([unit, low]).next() {
                         return Ok(character);
                     }
-                    self.at = after_first_unit;
+                    self.offset = after_first_unit;
                 }
                 return Ok(char::from_u32(u32::from(unit)).unwrap_or(char::REPLACEMENT_CHARACTER));
             }
             _ => return Err(self.unexpected("in string escape code")),
         };
-        self.at += 1;
+        self.offset += 1;
         Ok(character)
     }
 
@@ -367,7 +374,7 @@ impl<'s> JsonParser<'s> {
                 return Err(self.unexpected("in \\u hexadecimal character escape"));
             };
             unit = unit << 4 | digit as u16;
-            self.at += 1;
+            self.offset += 1;
         }
         Ok(unit)
     }

@@ -10,7 +10,7 @@ use super::{ProblemKind, SyntaxProblem, number};
 use crate::base::short_strings::strings_equal;
 
 /// Up to this many keys are compared pair by pair; more are hashed.
-const FEW: usize = 16;
+const MAX_UNINDEXED_KEYS: usize = 16;
 
 /// The Go type of a key. Keys of different types collide only after conversion to strings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,12 +43,15 @@ pub(super) fn check_keys(
 
 /// The allocation-free common case: a few distinct string keys.
 fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
-    if pairs.len() > FEW {
+    if pairs.len() > MAX_UNINDEXED_KEYS {
         return false;
     }
-    let mut seen = [""; FEW];
+    let mut seen = [""; MAX_UNINDEXED_KEYS];
     for (index, (key, _)) in pairs.iter().enumerate() {
-        let Some(text) = tree.sure_text(*key).or_else(|| untagged_text(tree, *key)) else {
+        let Some(text) = tree
+            .obvious_string(*key)
+            .or_else(|| untagged_text(tree, *key))
+        else {
             return false;
         };
         if text == "<<" || seen[..index].iter().any(|other| strings_equal(other, text)) {
@@ -81,7 +84,10 @@ pub(super) fn is_merge_key(tree: &Tree<'_>, key: NodeId) -> bool {
 }
 
 /// Converts a key to the string that the API server receives.
-fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(KeyType, Cow<'t, str>), &'static str> {
+fn stringify_key<'t>(
+    tree: &'t Tree<'_>,
+    id: NodeId,
+) -> Result<(KeyType, Cow<'t, str>), &'static str> {
     let target = tree.target(id);
     let (text, style) = match tree.node(target).kind {
         NodeKind::Scalar { text, style } => (text, style),
@@ -120,7 +126,7 @@ fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(KeyType, Cow<'t, str
 
 /// Where a collected entry came from.
 struct EntryOrigin {
-    sort: KeyType,
+    key_type: KeyType,
     text: String,
     /// The key that set it first.
     first: NodeId,
@@ -132,7 +138,7 @@ struct EntryOrigin {
 #[derive(Default)]
 struct CollectedEntries {
     entries: Vec<MappingEntry>,
-    known: Vec<EntryOrigin>,
+    origins: Vec<EntryOrigin>,
     /// Positions by key, once there are many.
     index: HashMap<String, usize>,
     /// Whether they differ from the written ones.
@@ -142,27 +148,27 @@ struct CollectedEntries {
 impl CollectedEntries {
     fn find(&self, key: &str) -> Option<usize> {
         if self.index.is_empty() {
-            self.known.iter().position(|origin| origin.text == key)
+            self.origins.iter().position(|origin| origin.text == key)
         } else {
             self.index.get(key).copied()
         }
     }
 
     fn add(&mut self, entry: MappingEntry, key_type: KeyType, text: String, explicit: bool) {
-        if self.entries.len() == FEW {
+        if self.entries.len() == MAX_UNINDEXED_KEYS {
             self.index = self
-                .known
+                .origins
                 .iter()
                 .enumerate()
                 .map(|(index, origin)| (origin.text.clone(), index))
                 .collect();
         }
-        if self.entries.len() >= FEW {
+        if self.entries.len() >= MAX_UNINDEXED_KEYS {
             self.index.insert(text.clone(), self.entries.len());
         }
         self.entries.push(entry);
-        self.known.push(EntryOrigin {
-            sort: key_type,
+        self.origins.push(EntryOrigin {
+            key_type,
             text,
             first: entry.key,
             explicit,
@@ -182,14 +188,14 @@ impl CollectedEntries {
         };
         self.changed = true;
         self.entries[index] = entry;
-        let origin = &mut self.known[index];
+        let origin = &mut self.origins[index];
         let repeated = origin
             .explicit
-            .then_some((origin.first, origin.sort != key_type));
+            .then_some((origin.first, origin.key_type != key_type));
         if repeated.is_none() {
             origin.first = entry.key;
         }
-        (origin.sort, origin.explicit) = (key_type, true);
+        (origin.key_type, origin.explicit) = (key_type, true);
         repeated
     }
 
@@ -200,9 +206,9 @@ impl CollectedEntries {
             return None;
         };
         self.entries[index] = entry;
-        let origin = &mut self.known[index];
+        let origin = &mut self.origins[index];
         let overridden = origin.explicit.then_some(origin.first);
-        (origin.sort, origin.explicit) = (key_type, false);
+        (origin.key_type, origin.explicit) = (key_type, false);
         overridden
     }
 }
@@ -222,10 +228,10 @@ pub(super) fn apply_merge_keys(
     for &(key, value) in pairs {
         if !tree.json && is_merge_key(tree, key) {
             collected.changed = true;
-            merge(tree, key, value, &mut collected, problems);
+            apply_merge_key(tree, key, value, &mut collected, problems);
             continue;
         }
-        let (key_type, text) = match stringify(tree, key) {
+        let (key_type, text) = match stringify_key(tree, key) {
             Ok((KeyType::None, _)) => {
                 collected.changed = true;
                 continue;
@@ -264,7 +270,7 @@ pub(super) fn apply_merge_keys(
     }
 }
 
-fn merge(
+fn apply_merge_key(
     tree: &Tree<'_>,
     key: NodeId,
     value: NodeId,
@@ -293,7 +299,7 @@ fn merge(
             }
         }
         for entry in tree.entries(source) {
-            let Ok((key_type, text)) = stringify(tree, entry.key) else {
+            let Ok((key_type, text)) = stringify_key(tree, entry.key) else {
                 continue;
             };
             if key_type == KeyType::None {

@@ -101,7 +101,7 @@ impl<'s> YamlDocument<'s> {
 #[must_use]
 pub fn read(text: &str) -> Vec<YamlDocument<'_>> {
     read_with(text, |text, chunk| {
-        quick::read(text, chunk).unwrap_or_else(|_| build::build(text, chunk))
+        quick::parse_chunk(text, chunk).unwrap_or_else(|_| build::build_document(text, chunk))
     })
 }
 
@@ -109,7 +109,7 @@ pub fn read(text: &str) -> Vec<YamlDocument<'_>> {
 #[doc(hidden)]
 #[must_use]
 pub fn read_by_parser(text: &str) -> Vec<YamlDocument<'_>> {
-    read_with(text, build::build)
+    read_with(text, build::build_document)
 }
 
 fn read_with<'s>(
@@ -120,13 +120,13 @@ fn read_with<'s>(
     let mut yaml_start = 0;
     let mut json_error = None;
     if looks_like_json(text) {
-        match json::read(text, &mut documents) {
+        match json::parse_stream(text, &mut documents) {
             json::JsonStreamEnd::Done => return documents,
             json::JsonStreamEnd::Separator(offset) => yaml_start = offset,
             json::JsonStreamEnd::NotJson(problem) => json_error = Some(problem),
         }
     }
-    for chunk in split::chunks(text, yaml_start) {
+    for chunk in split::split_chunks(text, yaml_start) {
         let mut document = chunk_reader(text, chunk.span);
         document.problems.extend(chunk.separator);
         if let Some(json) = json_error.take() {

@@ -8,14 +8,14 @@ use super::{ProblemKind, SyntaxProblem, tokens};
 use crate::base::source::Span;
 
 /// The maximum number of these problems per document. One is enough for kubectl to reject it.
-const SHOWN: usize = 100;
+const MAX_PROBLEMS: usize = 100;
 
-fn unportable(construct: &'static str, span: Span) -> SyntaxProblem {
+fn unportable_problem(construct: &'static str, span: Span) -> SyntaxProblem {
     SyntaxProblem::new(ProblemKind::Unportable(construct), span)
 }
 
 /// Checks the source text of a scalar.
-pub(super) fn scalar(
+pub(super) fn check_scalar(
     raw: &str,
     text: &str,
     style: Style,
@@ -29,13 +29,16 @@ pub(super) fn scalar(
             check_escapes(raw, span.start as usize, problems);
         }
         Style::Plain if flow && text.starts_with(':') => {
-            problems.push(unportable(
+            problems.push(unportable_problem(
                 "unquoted text that begins with `:` in a flow collection",
                 span,
             ));
         }
         Style::Plain if flow && text.contains('?') => {
-            problems.push(unportable("an unquoted `?` in a flow collection", span));
+            problems.push(unportable_problem(
+                "an unquoted `?` in a flow collection",
+                span,
+            ));
         }
         _ => {}
     }
@@ -52,7 +55,7 @@ pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<SyntaxPr
     let tab = text.len() - content.len();
     (content.starts_with('\t') && !indicators.starts_with(|c: char| c.is_ascii_digit())).then(
         || {
-            unportable(
+            unportable_problem(
                 "a tab at the start of a block scalar",
                 Span::new(tab, tab + 1),
             )
@@ -68,7 +71,7 @@ fn check_escapes(raw: &str, start: usize, problems: &mut Vec<SyntaxProblem>) {
         offset += distance;
         let next = bytes.get(offset + 1).copied();
         if next == Some(b'/') {
-            problems.push(unportable(
+            problems.push(unportable_problem(
                 "the escape `\\/`",
                 Span::new(start + offset, start + offset + 2),
             ));
@@ -78,7 +81,7 @@ fn check_escapes(raw: &str, start: usize, problems: &mut Vec<SyntaxProblem>) {
                 Some([b'd' | b'D', b'8' | b'9' | b'a'..=b'f' | b'A'..=b'F'])
             )
         {
-            problems.push(unportable(
+            problems.push(unportable_problem(
                 "a character written as a pair of `\\u` escapes",
                 Span::new(start + offset, start + offset + 6),
             ));
@@ -100,7 +103,7 @@ pub(super) fn check_tag(bytes: &[u8], span: Span) -> Option<SyntaxProblem> {
     let after = (end + 1..)
         .find(|offset| !is_inside(offset))
         .unwrap_or(end + 1);
-    (!blank).then(|| unportable("a tag without a space after it", Span::new(end, after)))
+    (!blank).then(|| unportable_problem("a tag without a space after it", Span::new(end, after)))
 }
 
 /// The root's first key, when it is an empty flow collection.
@@ -145,9 +148,9 @@ pub(super) fn check_characters(
     let inside = outside_quotes(breaks, tree)
         .into_iter()
         .filter(|(_, in_scalar)| *in_scalar || stopped);
-    problems.extend(
-        inside.map(|(span, _)| unportable("a character that YAML 1.1 reads as a line break", span)),
-    );
+    problems.extend(inside.map(|(span, _)| {
+        unportable_problem("a character that YAML 1.1 reads as a line break", span)
+    }));
 }
 
 /// Finds unquoted characters that are line breaks in YAML 1.1 but not in 1.2.
@@ -186,7 +189,7 @@ fn find_unusual_characters(text: &str, chunk: Span) -> (Vec<LocatedChar>, Option
             _ => {}
         }
         offset = span.end as usize;
-        if breaks.len() >= SHOWN {
+        if breaks.len() >= MAX_PROBLEMS {
             break;
         }
     }
@@ -229,7 +232,7 @@ struct LeadingTab {
     harmless: bool,
     /// The plain scalar that it follows or continues: go-yaml skips blanks after one if they are
     /// indented enough.
-    behind: Option<NodeId>,
+    preceding_scalar: Option<NodeId>,
 }
 
 /// Tabs where go-yaml expects indentation or the first token of a line.
@@ -252,7 +255,7 @@ pub(super) fn check_tabs(
                 let plain = style == Style::Plain && !span.is_empty();
                 while let Some(tab) = tabs.get_mut(next).filter(|tab| tab.at < span.end) {
                     let inside = tab.at >= span.start;
-                    tab.behind = if inside { plain.then_some(id) } else { last };
+                    tab.preceding_scalar = if inside { plain.then_some(id) } else { last };
                     tab.harmless |= inside && !plain;
                     next += 1;
                 }
@@ -270,10 +273,12 @@ pub(super) fn check_tabs(
             _ => {}
         }
     }
-    tabs[next..].iter_mut().for_each(|tab| tab.behind = last);
+    tabs[next..]
+        .iter_mut()
+        .for_each(|tab| tab.preceding_scalar = last);
     let columns = parent_columns(bytes, tree, &tabs);
     for tab in tabs.iter().filter(|tab| !tab.harmless) {
-        let deep = tab.behind.is_some_and(|scalar| {
+        let deep = tab.preceding_scalar.is_some_and(|scalar| {
             let follows = bytes[(tree.span(scalar).end as usize).min(tab.at)..tab.at]
                 .iter()
                 .all(u8::is_ascii_whitespace);
@@ -281,11 +286,11 @@ pub(super) fn check_tabs(
             follows
                 && columns
                     .get(&scalar)
-                    .is_none_or(|column| tokens::column(bytes, tab.at) > *column)
+                    .is_none_or(|column| tokens::byte_column(bytes, tab.at) > *column)
         });
         if !deep {
             let span = Span::new(tab.at, tab.at + 1);
-            problems.push(unportable(
+            problems.push(unportable_problem(
                 "a tab where indentation or the first token of a line is expected",
                 span,
             ));
@@ -298,7 +303,7 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
     let mut from = start;
     while let Some(distance) = memchr::memchr(b'\t', &bytes[from..]) {
         let tab = from + distance;
-        let mut offset = (tab - tokens::column(bytes, tab)).max(start);
+        let mut offset = (tab - tokens::byte_column(bytes, tab)).max(start);
         // A byte follows each of these, at the latest the tab.
         while offset < tab
             && (bytes[offset] == b' '
@@ -311,14 +316,14 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
             tabs.push(LeadingTab {
                 at: offset,
                 harmless: false,
-                behind: None,
+                preceding_scalar: None,
             });
         }
         let Some(end) = memchr::memchr2(b'\n', b'\r', &bytes[tab..]) else {
             break;
         };
         from = tab + end;
-        if tabs.len() >= SHOWN {
+        if tabs.len() >= MAX_PROBLEMS {
             break;
         }
     }
@@ -330,14 +335,14 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMa
     let scalars: BTreeSet<NodeId> = tabs
         .iter()
         .filter(|tab| !tab.harmless)
-        .filter_map(|tab| tab.behind)
+        .filter_map(|tab| tab.preceding_scalar)
         .collect();
     let mut columns = BTreeMap::new();
     if scalars.is_empty() {
         return columns;
     }
     for id in tree.ids() {
-        let column = || tokens::column(bytes, tree.span(id).start as usize);
+        let column = || tokens::byte_column(bytes, tree.span(id).start as usize);
         let mut note = |child: &NodeId| {
             if scalars.contains(child) {
                 columns.insert(*child, column());

@@ -54,7 +54,7 @@ pub(super) struct RepairedInput<'s> {
 
 impl RepairSet {
     /// Adds repairs, and returns whether to parse again.
-    pub(super) fn take(&mut self, edits: Vec<SyntaxRepair>, bytes: usize) -> bool {
+    pub(super) fn add(&mut self, edits: Vec<SyntaxRepair>, bytes: usize) -> bool {
         let before = self.edits.len();
         for edit in edits {
             self.edits.entry(edit.span.start).or_insert(edit);
@@ -139,7 +139,7 @@ pub(super) fn repair_parse_error(
         ErrorKind::InvalidTagTerminator => repair_tag(bytes, offset),
         ErrorKind::UnknownQuotedScalarEscape => repair_escaped_apostrophes(bytes, offset),
         ErrorKind::TabInBlockIndentation if flow => {
-            let line = offset.min(end) - tokens::column(bytes, offset.min(end));
+            let line = offset.min(end) - tokens::byte_column(bytes, offset.min(end));
             let indentation = bytes[line..]
                 .iter()
                 .take_while(|byte| matches!(byte, b' ' | b'\t'))
@@ -288,7 +288,7 @@ mod tests {
     fn offsets_lead_back_to_the_text() {
         let text = "a: [-, b]#c";
         let mut repairs = RepairSet::default();
-        assert!(repairs.take(
+        assert!(repairs.add(
             vec![
                 SyntaxRepair::insert(4, "'"),
                 SyntaxRepair::insert(5, "'"),
@@ -302,14 +302,14 @@ mod tests {
             .map(|offset| repaired.original(offset))
             .collect();
         assert_eq!(original, [0, 1, 2, 3, 4, 4, 5, 5, 6, 7, 8, 9, 9, 10, 11]);
-        assert!(!repairs.take(vec![SyntaxRepair::insert(9, " ")], text.len()));
+        assert!(!repairs.add(vec![SyntaxRepair::insert(9, " ")], text.len()));
     }
 
     #[test]
     fn parts_of_a_text_keep_their_offsets() {
         let text = "---\na: \"\"#\u{2028}b";
         let mut repairs = RepairSet::default();
-        repairs.take(repair_line_breaks([Span::new(10, 13)].into_iter()), 1);
+        repairs.add(repair_line_breaks([Span::new(10, 13)].into_iter()), 1);
         let repaired = repairs.apply(text, Span::new(4, text.len()));
         assert_eq!(repaired.text, "a: \"\"#\nb");
         assert_eq!(

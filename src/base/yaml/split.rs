@@ -14,7 +14,7 @@ pub(super) struct Chunk {
 }
 
 /// Returns the non-empty chunks, starting at `from`.
-pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
+pub(super) fn split_chunks(text: &str, from: usize) -> Vec<Chunk> {
     let bytes = text.as_bytes();
     let mut chunks = Vec::new();
     let mut start = from;
@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     fn cut(text: &str) -> Vec<(&str, bool)> {
-        chunks(text, 0)
+        split_chunks(text, 0)
             .into_iter()
             .map(|chunk| (&text[chunk.span.range()], chunk.separator.is_some()))
             .collect()

@@ -72,7 +72,7 @@ impl Tree<'_> {
         cache: &mut BTreeMap<NodeId, u64>,
         on_collection: &mut impl FnMut(NodeId, u64),
     ) -> u64 {
-        match self.sure_text(id) {
+        match self.obvious_string(id) {
             Some(text) => string_size(text),
             None => self.size_of_any(id, cache, on_collection),
         }

@@ -104,6 +104,6 @@ pub(super) fn block_end(bytes: &[u8], start: usize, end: usize) -> usize {
 }
 
 /// The column of an offset, in bytes from its line's start.
-pub(super) fn column(bytes: &[u8], offset: usize) -> usize {
+pub(super) fn byte_column(bytes: &[u8], offset: usize) -> usize {
     offset - memchr::memrchr2(b'\n', b'\r', &bytes[..offset]).map_or(0, |eol| eol + 1)
 }

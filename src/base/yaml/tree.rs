@@ -71,7 +71,7 @@ pub struct Node<'t> {
 #[derive(Clone, Copy, Debug)]
 struct PackedNode {
     start: u32,
-    holds: PackedContent,
+    content: PackedContent,
 }
 
 impl PackedNode {
@@ -79,8 +79,8 @@ impl PackedNode {
     #[inline]
     fn plain_range(self) -> Option<Range<usize>> {
         let start = self.start as usize;
-        (self.holds.style_code() <= PackedContent::PLAIN)
-            .then_some(start..start + self.holds.length() as usize)
+        (self.content.style_code() <= PackedContent::PLAIN)
+            .then_some(start..start + self.content.length() as usize)
     }
 }
 
@@ -94,11 +94,11 @@ struct PackedContent(u32);
 impl PackedContent {
     const BITS: u32 = 29;
     /// The largest index. Reaching it would take over 0.5 GB of input and 6 GB of tree.
-    const MOST: u32 = (1 << Self::BITS) - 1;
+    const MAX_INDEX: u32 = (1 << Self::BITS) - 1;
     /// A scalar borrowed from the source: its style and length.
     const SOURCE: u32 = 0;
     /// An owned or very long scalar: its index in [`Tree::owned_scalars`].
-    const OWN: u32 = 1;
+    const OWNED: u32 = 1;
     /// A sequence or a mapping: its position in [`Tree::ranges`].
     const ITEMS: u32 = 2;
     const PAIRS: u32 = 3;
@@ -115,7 +115,7 @@ impl PackedContent {
     const PLAIN: u32 = 1;
 
     fn new(kind_code: u32, number: u32) -> Self {
-        Self(kind_code << Self::BITS | number.min(Self::MOST))
+        Self(kind_code << Self::BITS | number.min(Self::MAX_INDEX))
     }
 
     /// `length`: less than [`PackedContent::LONG`].
@@ -131,12 +131,12 @@ impl PackedContent {
         Self::new(Self::SOURCE, style << Self::LENGTH_BITS | length)
     }
 
-    fn sort(self) -> u32 {
+    fn kind_code(self) -> u32 {
         self.0 >> Self::BITS
     }
 
     fn number(self) -> u32 {
-        self.0 & Self::MOST
+        self.0 & Self::MAX_INDEX
     }
 
     /// The style code of a borrowed scalar. Other nodes yield a value above all style codes.
@@ -238,7 +238,7 @@ pub(super) struct SideTables {
     pub(super) open: Vec<NodeId>,
 }
 
-static NOTHING: SideTables = SideTables {
+static EMPTY_SIDE_TABLES: SideTables = SideTables {
     tags: BTreeMap::new(),
     anchors: BTreeMap::new(),
     decoded: BTreeMap::new(),
@@ -257,12 +257,12 @@ pub struct Tree<'s> {
     /// The entries of all mappings in the same way.
     pairs: Vec<(NodeId, NodeId)>,
     ranges: Vec<ChildRange>,
-    own: Vec<OwnedScalar>,
+    owned_scalars: Vec<OwnedScalar>,
     aliases: Vec<AliasData>,
     pub(crate) root: Option<NodeId>,
     /// Read as JSON: numbers keep their text, and no plain scalar is typed by YAML's rules.
     pub(crate) json: bool,
-    beside: Option<Box<SideTables>>,
+    side_tables: Option<Box<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
 }
@@ -299,16 +299,16 @@ impl<'s> Tree<'s> {
     /// Whether the tree has no tags, anchors, merges or incomplete nodes.
     #[inline]
     pub(super) fn is_plain(&self) -> bool {
-        self.beside.is_none()
+        self.side_tables.is_none()
     }
 
     #[inline]
     pub(super) fn side_tables(&self) -> &SideTables {
-        self.beside.as_deref().unwrap_or(&NOTHING)
+        self.side_tables.as_deref().unwrap_or(&EMPTY_SIDE_TABLES)
     }
 
     pub(super) fn side_tables_mut(&mut self) -> &mut SideTables {
-        self.beside.get_or_insert_default()
+        self.side_tables.get_or_insert_default()
     }
 
     /// Releases spare capacity.
@@ -317,17 +317,14 @@ impl<'s> Tree<'s> {
         release_capacity(&mut self.items);
         release_capacity(&mut self.pairs);
         release_capacity(&mut self.ranges);
-        self.own.shrink_to_fit();
+        self.owned_scalars.shrink_to_fit();
         self.aliases.shrink_to_fit();
     }
 
     #[inline]
     fn push(&mut self, content: PackedContent, start: u32) -> NodeId {
         let id = self.next();
-        self.nodes.push(PackedNode {
-            start,
-            holds: content,
-        });
+        self.nodes.push(PackedNode { start, content });
         id
     }
 
@@ -368,9 +365,9 @@ impl<'s> Tree<'s> {
     #[cold]
     fn push_own(&mut self, style: Style, text: Option<Box<str>>, span: Span) -> NodeId {
         let end = span.end;
-        self.own.push(OwnedScalar { style, text, end });
+        self.owned_scalars.push(OwnedScalar { style, text, end });
         self.push(
-            PackedContent::new(PackedContent::OWN, next_index(&self.own) - 1),
+            PackedContent::new(PackedContent::OWNED, next_index(&self.owned_scalars) - 1),
             span.start,
         )
     }
@@ -405,11 +402,11 @@ impl<'s> Tree<'s> {
             return;
         };
         node.start = span.start;
-        let Some(range) = self.ranges.get_mut(node.holds.number() as usize) else {
+        let Some(range) = self.ranges.get_mut(node.content.number() as usize) else {
             return;
         };
         range.end = span.end;
-        match node.holds.sort() {
+        match node.content.kind_code() {
             PackedContent::ITEMS => {
                 range.first = next_index(&self.items);
                 range.count = next_index(children);
@@ -451,19 +448,19 @@ impl<'s> Tree<'s> {
             let kind = NodeKind::Scalar { text, style };
             return Node { kind, span };
         }
-        let content = self.nodes[id.0 as usize].holds;
+        let content = self.nodes[id.0 as usize].content;
         let range = || self.ranges.get(content.number() as usize).copied();
-        let kind = match content.sort() {
-            PackedContent::OWN => self.own_scalar(content, span),
-            PackedContent::ITEMS => NodeKind::Sequence(part(&self.items, range())),
-            PackedContent::PAIRS => NodeKind::Mapping(part(&self.pairs, range())),
+        let kind = match content.kind_code() {
+            PackedContent::OWNED => self.own_scalar(content, span),
+            PackedContent::ITEMS => NodeKind::Sequence(slice_children(&self.items, range())),
+            PackedContent::PAIRS => NodeKind::Mapping(slice_children(&self.pairs, range())),
             _ => NodeKind::Alias(self.alias(content)),
         };
         Node { kind, span }
     }
 
     fn own_scalar(&self, content: PackedContent, span: Span) -> NodeKind<'_> {
-        let own = self.own.get(content.number() as usize);
+        let own = self.owned_scalars.get(content.number() as usize);
         let style = own.map_or(Style::Plain, |own| own.style);
         let text = match own.and_then(|own| own.text.as_deref()) {
             Some(text) => text,
@@ -485,7 +482,7 @@ impl<'s> Tree<'s> {
     /// Whether a node is a list or a map, and which.
     #[inline]
     pub(super) fn collection(&self, id: NodeId) -> Option<NodeValue<'static>> {
-        match self.nodes[id.0 as usize].holds.sort() {
+        match self.nodes[id.0 as usize].content.kind_code() {
             PackedContent::ITEMS => Some(NodeValue::Sequence),
             PackedContent::PAIRS => Some(NodeValue::Mapping),
             _ => None,
@@ -500,14 +497,11 @@ impl<'s> Tree<'s> {
     /// The value and style of a scalar borrowed from the source, which is the common case.
     #[inline(always)]
     pub(super) fn borrowed_scalar(&self, id: NodeId) -> Option<(&'s str, Style)> {
-        let node @ PackedNode {
-            start,
-            holds: content,
-        } = self.nodes[id.0 as usize];
+        let node @ PackedNode { start, content } = self.nodes[id.0 as usize];
         if let Some(range) = node.plain_range() {
             return Some((self.text.get(range).unwrap_or_default(), Style::Plain));
         }
-        if content.sort() != PackedContent::SOURCE {
+        if content.kind_code() != PackedContent::SOURCE {
             return None;
         }
         let end = start + content.length();
@@ -517,8 +511,8 @@ impl<'s> Tree<'s> {
 
     /// The fast path for borrowed scalars that are obviously strings.
     #[inline(always)]
-    pub(crate) fn sure_text(&self, id: NodeId) -> Option<&'s str> {
-        let may_be_typed = self.nodes[id.0 as usize].holds.style_code() == PackedContent::PLAIN;
+    pub(crate) fn obvious_string(&self, id: NodeId) -> Option<&'s str> {
+        let may_be_typed = self.nodes[id.0 as usize].content.style_code() == PackedContent::PLAIN;
         if may_be_typed || !self.is_plain() && !self.side_tables().tags.is_empty() {
             return None;
         }
@@ -533,8 +527,8 @@ impl<'s> Tree<'s> {
     #[inline]
     pub fn target(&self, id: NodeId) -> NodeId {
         // An alias cannot have an anchor, so one step is enough.
-        let content = self.nodes[id.0 as usize].holds;
-        if content.sort() == PackedContent::ALIAS {
+        let content = self.nodes[id.0 as usize].content;
+        if content.kind_code() == PackedContent::ALIAS {
             self.alias(content).unwrap_or(id)
         } else {
             id
@@ -548,14 +542,11 @@ impl<'s> Tree<'s> {
     #[must_use]
     #[inline]
     pub fn span(&self, id: NodeId) -> Span {
-        let PackedNode {
-            start,
-            holds: content,
-        } = self.nodes[id.0 as usize];
+        let PackedNode { start, content } = self.nodes[id.0 as usize];
         let index = content.number() as usize;
-        let end = match content.sort() {
+        let end = match content.kind_code() {
             PackedContent::SOURCE => Some(start + content.length()),
-            PackedContent::OWN => self.own.get(index).map(|own| own.end),
+            PackedContent::OWNED => self.owned_scalars.get(index).map(|own| own.end),
             PackedContent::ALIAS => self.aliases.get(index).map(|alias| alias.end),
             _ => self.ranges.get(index).map(|range| range.end),
         };
@@ -577,11 +568,11 @@ impl<'s> Tree<'s> {
     /// The entries of a map as written. Empty for any other node, including an alias.
     #[inline]
     pub(crate) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
-        let content = self.nodes[id.0 as usize].holds;
-        if content.sort() != PackedContent::PAIRS {
+        let content = self.nodes[id.0 as usize].content;
+        if content.kind_code() != PackedContent::PAIRS {
             return &[];
         }
-        part(
+        slice_children(
             &self.pairs,
             self.ranges.get(content.number() as usize).copied(),
         )
@@ -610,7 +601,7 @@ impl<'s> Tree<'s> {
     }
 }
 
-fn part<T>(list: &[T], range: Option<ChildRange>) -> &[T] {
+fn slice_children<T>(list: &[T], range: Option<ChildRange>) -> &[T] {
     let ChildRange { first, count, .. } = range.unwrap_or_default();
     let first = first as usize;
     list.get(first..first + count as usize).unwrap_or_default()

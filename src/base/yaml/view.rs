@@ -73,7 +73,7 @@ impl Tree<'_> {
     #[must_use]
     #[inline]
     pub fn value(&self, id: NodeId) -> NodeValue<'_> {
-        match self.sure_text(id) {
+        match self.obvious_string(id) {
             Some(text) => NodeValue::String(text),
             None => self.collection(id).unwrap_or_else(|| self.any_value(id)),
         }

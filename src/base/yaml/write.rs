@@ -21,20 +21,20 @@ pub enum AnnotationStep {
 /// # Errors
 /// Never in practice: every JSON value can be written.
 pub fn write(value: &Json) -> std::io::Result<String> {
-    let text = serialized(value)?;
+    let text = serialize_value(value)?;
     if !text.contains(is_invisible_or_control) {
         return Ok(text);
     }
-    let escaped = serialized(&mark_invisible_characters(value))?.replace(ESCAPED_MARK, "\\U");
+    let escaped = serialize_value(&mark_invisible_characters(value))?.replace(ESCAPED_MARK, "\\U");
     // Skip escaping if the input itself contains the marker.
-    Ok(if whole(&escaped) == whole(&text) {
+    Ok(if parse_values(&escaped) == parse_values(&text) {
         escaped
     } else {
         text
     })
 }
 
-fn serialized(value: &Json) -> std::io::Result<String> {
+fn serialize_value(value: &Json) -> std::io::Result<String> {
     let options = serde_yaml::ser_options! { folded_wrap_chars: usize::MAX };
     let text = serde_yaml::to_string_with_options(&SerializableValue(value), options)
         .map_err(std::io::Error::other)?;
@@ -93,7 +93,7 @@ fn mark_invisible_characters(value: &Json) -> Json {
 /// would alter its meaning.
 #[must_use]
 pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
-    let value = whole(&text);
+    let value = parse_values(&text);
     let mut insertions: Vec<(usize, &str)> = Vec::new();
     if let Some(document) = read(&text).first()
         && let Some(root) = document.tree.root()
@@ -121,14 +121,14 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
         copied = offset;
     }
     annotated.push_str(&text[copied..]);
-    if whole(&annotated) == value {
+    if parse_values(&annotated) == value {
         annotated
     } else {
         text
     }
 }
 
-fn whole(text: &str) -> Vec<Option<Json>> {
+fn parse_values(text: &str) -> Vec<Option<Json>> {
     read(text).iter().map(YamlDocument::to_json).collect()
 }
 

@@ -38,7 +38,7 @@ fn describes_change(finding: &Finding, operation: Operation) -> bool {
 }
 
 /// Validates requests against the stored objects in `context`, and returns the findings of each.
-pub(super) fn admit(
+pub(super) fn admit_requests(
     requests: &[&MergedRequest<'_>],
     context: &Landscape<'_>,
     projects: &ProjectNames<'_>,

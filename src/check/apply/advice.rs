@@ -20,7 +20,7 @@ use crate::check::rules::change::{apply_order, circular_dependency};
 use crate::gardener::apply::merge_key;
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
-fn retry<'r, 'a>(
+fn retry_rejected<'r, 'a>(
     results: &'r mut [AppliedObject<'a>],
     kind: ObjectKind,
     store: &Store<'a>,
@@ -53,7 +53,7 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
     let (mut with_profiles, mut with_dependents) = (store.clone(), store.clone());
     let mut waiting = Vec::new();
     for kind in ObjectKind::ALL {
-        for (result, (response, object)) in retry(results, kind, &with_profiles) {
+        for (result, (response, object)) in retry_rejected(results, kind, &with_profiles) {
             if result.pass == 0 {
                 result.findings = response.findings;
             } else if response.status != ApplyStatus::Rejected {
@@ -73,7 +73,7 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
         for (_, id, object) in waiting.iter().filter(|(dependent, ..)| *dependent > kind) {
             with_dependents.set(*id, Some(object.clone()));
         }
-        for (result, (response, _)) in retry(results, kind, &with_dependents) {
+        for (result, (response, _)) in retry_rejected(results, kind, &with_dependents) {
             if response.status != ApplyStatus::Rejected && result.pass > 0 {
                 set_help(
                     &mut result.findings,
@@ -136,7 +136,7 @@ pub(super) fn explain_profile_restrictions<'a>(
         {
             continue;
         }
-        for (result, (response, _)) in retry(results, kind, before) {
+        for (result, (response, _)) in retry_rejected(results, kind, before) {
             let had_profile = result
                 .request
                 .referenced_profile()
@@ -186,7 +186,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
         if !results.iter().any(has_field_errors) {
             continue;
         }
-        for (result, (response, replacement)) in retry(results, kind, &replacing) {
+        for (result, (response, replacement)) in retry_rejected(results, kind, &replacing) {
             let remaining: HashSet<_> = response
                 .findings
                 .iter()

@@ -39,7 +39,7 @@ impl<'a> Store<'a> {
         let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
         let snapshot = Snapshot::new(&input, &profiles, self.sources, &settings.provider_rules);
         let matchers = snapshot.referred().matchers(settings.preview);
-        let catalogs = lint::offers(&matchers, settings.now);
+        let catalogs = lint::build_catalogs(&matchers, settings.now);
         let mut overlays: HashSet<Arc<FieldOverlay>> = HashSet::new();
         let mut defaulted = Vec::with_capacity(requests.len());
         for (request, item) in requests.iter().zip(&input.items) {

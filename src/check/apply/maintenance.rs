@@ -70,7 +70,7 @@ impl Store<'_> {
                 &self.settings.provider_rules,
             );
             let matchers = snapshot.referred().matchers(self.settings.preview);
-            let planners = lint::maintenance(&matchers, self.settings.now);
+            let planners = lint::build_planners(&matchers, self.settings.now);
             for (id, shoot) in ids.into_iter().zip(&shoots.items) {
                 let Some(planner) =
                     readable_profile(&snapshot, shoot).and_then(|index| planners.get(&index))

@@ -23,6 +23,6 @@ pub use admission::is_rejection;
 pub use object::ApplyRequest;
 pub(crate) use object::MaterializedObjects;
 pub use passes::AppliedObject;
-pub(crate) use simulation::{ObjectChange, Simulation, simulate};
+pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
 pub use store::{ApplyResponse, ApplyStatus, Store};
 pub use update::{lint_applied, rejections_caused_by};

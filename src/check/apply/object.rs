@@ -66,7 +66,7 @@ pub(super) struct StoredObject<'a> {
     /// The manifest that was applied last, if known.
     pub last_applied: Option<&'a DecodedObject<'a>>,
     /// The file from which the nearest profile is looked up.
-    pub home: FileId,
+    pub lookup_file: FileId,
     /// The version fields that another field manager owns, such as the maintenance controller.
     pub foreign_fields: Vec<String>,
     /// The version fields that no manifest sets, so that their stored values are guesses.
@@ -79,7 +79,7 @@ impl<'a> StoredObject<'a> {
             base: manifest,
             overlay: None,
             last_applied: Some(manifest),
-            home: manifest.home,
+            lookup_file: manifest.home,
             foreign_fields: Vec::new(),
             assumed_versions: Vec::new(),
         }
@@ -131,7 +131,7 @@ impl<'a> StoredObject<'a> {
     pub(crate) fn base_content(&self) -> ObjectContent<'a> {
         ObjectContent {
             base: self.base,
-            home: self.home,
+            lookup_file: self.lookup_file,
             edited: None,
         }
     }
@@ -141,7 +141,7 @@ impl<'a> StoredObject<'a> {
 #[derive(Debug)]
 pub(crate) struct ObjectContent<'a> {
     base: &'a DecodedObject<'a>,
-    home: FileId,
+    lookup_file: FileId,
     edited: Option<Box<YamlDocument<'a>>>,
 }
 
@@ -154,7 +154,7 @@ impl ObjectContent<'_> {
 
     pub(crate) fn item(&self) -> DecodedObject<'_> {
         let mut item = self.base.with_content(self.edited.as_deref());
-        item.home = self.home;
+        item.home = self.lookup_file;
         item
     }
 }

@@ -69,7 +69,7 @@ impl<'a> Simulation<'a> {
         let load = |request: &ApplyRequest<'a>| {
             let mut object = self.before.get(request.id)?.clone();
             if let Some(manifest) = object.last_applied {
-                object.home = manifest.home;
+                object.lookup_file = manifest.home;
             }
             Some(object.base_content())
         };
@@ -89,7 +89,7 @@ impl<'a> Simulation<'a> {
 
 /// Applies `changes` to an empty `store`. `exports` override the state that the old manifests imply.
 /// `is_incomplete` says whether unreadable input may contain further objects.
-pub(crate) fn simulate<'a>(
+pub(crate) fn simulate_changes<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
@@ -112,7 +112,7 @@ pub(crate) fn simulate<'a>(
     for (id, change) in changes.iter().enumerate() {
         let mut stored = store.get(id).cloned().zip(change.new);
         if let Some((stored, manifest)) = &mut stored {
-            stored.home = manifest.home;
+            stored.lookup_file = manifest.home;
             // Findings about an unchanged object point to its current file.
             if !change.is_changed && store.export(id).is_none() {
                 stored.base = manifest;
@@ -135,7 +135,7 @@ pub(crate) fn simulate<'a>(
             .filter(|object| before.export(object.request.id).is_none())
         {
             if let Some(old) = changes[object.request.id].old {
-                unknown_stored_state::doubt_expired_overrides(
+                unknown_stored_state::downgrade_expired_overrides(
                     old,
                     object.request.manifest,
                     before.settings.now,
@@ -213,7 +213,7 @@ fn load_exports<'a>(
         let last_applied = change.old.or((!change.is_shoot()).then_some(export));
         let stored = StoredObject {
             last_applied,
-            home: manifest.home,
+            lookup_file: manifest.home,
             foreign_fields: foreign_fields(export, last_applied),
             ..StoredObject::from_manifest(export)
         };

@@ -12,7 +12,7 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::check::apply::admission::{admit, is_rejection};
+use crate::check::apply::admission::{admit_requests, is_rejection};
 use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
 use crate::check::apply::request::merge_request;
 use crate::check::rules::change::{exported_metadata, repeated_merge_key};
@@ -198,7 +198,7 @@ impl<'a> Store<'a> {
                 operation,
                 ..self.settings.clone()
             };
-            for (position, new_findings) in positions.into_iter().zip(admit(
+            for (position, new_findings) in positions.into_iter().zip(admit_requests(
                 &group,
                 &context,
                 &self.projects,
@@ -303,7 +303,7 @@ impl<'a> Store<'a> {
         if self.mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
             let is_too_large = |finding: &Finding| finding.origin == Origin::Size;
             if !findings.iter().any(is_too_large) {
-                client_side_apply::reject(request.manifest, findings);
+                client_side_apply::reject_if_too_large(request.manifest, findings);
             }
         }
         if self.mode != ApplyMode::Replace {

@@ -10,7 +10,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::object_name;
-use crate::check::apply::simulation::{ObjectChange, simulate};
+use crate::check::apply::simulation::{ObjectChange, simulate_changes};
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::check::rules::size::client_side_apply;
@@ -91,7 +91,7 @@ fn replace_rejections(
     let mut store = Store::new(sources, settings);
     store.operation_if_absent = Operation::Update;
     let is_incomplete = update.input.hides_objects || update.context.hides_objects;
-    let mut simulation = simulate(
+    let mut simulation = simulate_changes(
         store,
         &object_changes(update),
         update.exports,

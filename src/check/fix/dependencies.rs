@@ -18,13 +18,13 @@ pub(super) struct FileDependencies {
     /// The files with the deployed revisions of each file's objects.
     replaces: BTreeMap<FileId, BTreeSet<FileId>>,
     /// Set if objects may be paired regardless of their names, so the job cannot be split.
-    whole: bool,
+    is_indivisible: bool,
 }
 
 /// A subset of a job's files.
 #[derive(Debug, PartialEq)]
 pub(super) struct JobScope {
-    pub judged: Vec<InputFile>,
+    pub targets: Vec<InputFile>,
     pub context: Vec<InputFile>,
     pub old: Vec<InputFile>,
 }
@@ -32,12 +32,12 @@ pub(super) struct JobScope {
 impl JobScope {
     /// Whether it covers the whole job.
     pub(crate) fn is_whole(&self, job: FixJob<'_>) -> bool {
-        self.judged == job.judged && self.context == job.context && self.old == job.old
+        self.targets == job.judged && self.context == job.context && self.old == job.old
     }
 
     pub(crate) fn job<'a>(&'a self, job: FixJob<'a>, files: &'a BTreeSet<FileId>) -> FixJob<'a> {
         FixJob {
-            judged: &self.judged,
+            judged: &self.targets,
             context: &self.context,
             old: &self.old,
             files,
@@ -58,7 +58,7 @@ impl FileDependencies {
         );
         let targets = snapshot.input;
         let mut dependencies = Self {
-            whole: job.judged.len() == 1 && !job.old.is_empty(),
+            is_indivisible: job.judged.len() == 1 && !job.old.is_empty(),
             ..Self::default()
         };
         for item in targets
@@ -108,9 +108,9 @@ impl FileDependencies {
 
     /// Returns the files to lint after `files` change, with their context.
     pub(crate) fn scope_for(&self, files: &BTreeSet<FileId>, job: FixJob<'_>) -> JobScope {
-        if self.whole {
+        if self.is_indivisible {
             return JobScope {
-                judged: job.judged.to_vec(),
+                targets: job.judged.to_vec(),
                 context: job.context.to_vec(),
                 old: job.old.to_vec(),
             };
@@ -135,7 +135,7 @@ impl FileDependencies {
         let mut context: Vec<InputFile> = select(job.judged, &(&required - &affected));
         context.append(&mut select(job.context, &required));
         JobScope {
-            judged: select(job.judged, &affected),
+            targets: select(job.judged, &affected),
             context,
             old: select(job.old, &old),
         }

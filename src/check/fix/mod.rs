@@ -157,7 +157,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
             before,
             job: scoped_job,
         }
-        .fixes(&dependencies);
+        .fix_files(&dependencies);
         // Without fixes, the previous result still applies.
         let after = if fixed_files.is_empty() { later } else { after };
         cached_outcome = after.map(|outcome| (scope, outcome));
@@ -239,10 +239,10 @@ struct FailedAttempt {
     /// The indices of the responsible fixes, if known.
     fixes: Vec<usize>,
     /// The files with new findings.
-    texts: BTreeSet<FileId>,
+    files: BTreeSet<FileId>,
 }
 
-fn by_file(candidates: Vec<FixCandidate<'_>>) -> BTreeMap<FileId, Vec<FixCandidate<'_>>> {
+fn group_by_file(candidates: Vec<FixCandidate<'_>>) -> BTreeMap<FileId, Vec<FixCandidate<'_>>> {
     let mut by_file: BTreeMap<FileId, Vec<FixCandidate<'_>>> = BTreeMap::new();
     for candidate in candidates {
         by_file.entry(candidate.file).or_default().push(candidate);
@@ -280,7 +280,7 @@ impl<'a> FixRound<'a> {
         rejected: &mut BTreeSet<FindingKey>,
     ) -> Vec<FixCandidate<'a>> {
         let mut accepted = Vec::new();
-        for (file, candidates) in by_file(candidates) {
+        for (file, candidates) in group_by_file(candidates) {
             let text = self.sources.get(file).text();
             let documents = yaml::read(text);
             let verify = |fixes: &[FixCandidate<'_>], _| match self.apply_fixes(file, fixes) {
@@ -295,7 +295,7 @@ impl<'a> FixRound<'a> {
 
     /// Tries all fixes at once, and falls back to one file at a time. Also returns the lint result
     /// if it covers all of them.
-    fn fixes(self, dependencies: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
+    fn fix_files(self, dependencies: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
         let mut rejected = BTreeSet::new();
         let selected = self.select_candidates(&rejected);
         let files_to_fix: BTreeSet<FileId> =
@@ -308,7 +308,7 @@ impl<'a> FixRound<'a> {
                 },
                 ..self
             }
-            .search(*only_file)
+            .fix_file(*only_file)
             .map_or_else(Default::default, |(file, after)| (vec![file], Some(after)));
         }
         let mut together = self.without_side_effects(selected, &mut rejected);
@@ -319,7 +319,7 @@ impl<'a> FixRound<'a> {
             match self.attempt(&together, 0) {
                 Ok(outcome) => after = Some(outcome),
                 Err(FailedAttempt {
-                    texts: regressed_files,
+                    files: regressed_files,
                     ..
                 }) => {
                     let causes = dependencies.dependencies(&regressed_files);
@@ -337,9 +337,9 @@ impl<'a> FixRound<'a> {
             }
         }
         let after = after.filter(|_| alone.is_empty());
-        let mut fixed_files: Vec<FixedFile> = by_file(together)
+        let mut fixed_files: Vec<FixedFile> = group_by_file(together)
             .into_iter()
-            .filter_map(|(file, candidates)| self.done(file, &candidates))
+            .filter_map(|(file, candidates)| self.build_fixed_file(file, &candidates))
             .collect();
         for file in alone {
             let files = BTreeSet::from([file]);
@@ -350,14 +350,14 @@ impl<'a> FixRound<'a> {
                 job,
                 sources: self.sources,
             }
-            .search(file);
+            .fix_file(file);
             fixed_files.extend(result.map(|(fixed_file, _)| fixed_file));
         }
         (fixed_files, after)
     }
 
     /// Fixes one file and returns it with its lint result.
-    fn search(self, file: FileId) -> Option<(FixedFile, LintOutcome)> {
+    fn fix_file(self, file: FileId) -> Option<(FixedFile, LintOutcome)> {
         let mut rejected = BTreeSet::new();
         for _ in 0..MAX_ROUNDS {
             let candidates = self.select_candidates(&rejected);
@@ -375,7 +375,7 @@ impl<'a> FixRound<'a> {
                     self.reject(removed, &mut rejected);
                 });
             if !kept.is_empty() {
-                return self.done(file, &kept).zip(after);
+                return self.build_fixed_file(file, &kept).zip(after);
             }
         }
         None
@@ -392,7 +392,7 @@ impl<'a> FixRound<'a> {
         Some((patch, text))
     }
 
-    fn done(self, file: FileId, candidates: &[FixCandidate<'_>]) -> Option<FixedFile> {
+    fn build_fixed_file(self, file: FileId, candidates: &[FixCandidate<'_>]) -> Option<FixedFile> {
         let (_, text) = self.apply_fixes(file, candidates)?;
         let findings = candidates
             .iter()
@@ -416,7 +416,7 @@ impl<'a> FixRound<'a> {
     ) -> Result<LintOutcome, FailedAttempt> {
         let mut patches = BTreeMap::new();
         let mut sources = self.sources.clone();
-        for (file, fixes) in by_file(fixes.to_vec()) {
+        for (file, fixes) in group_by_file(fixes.to_vec()) {
             let (patch, text) = self
                 .apply_fixes(file, &fixes)
                 .ok_or_else(FailedAttempt::default)?;
@@ -449,7 +449,7 @@ impl<'a> FixRound<'a> {
             .collect();
         Err(FailedAttempt {
             fixes,
-            texts: regressions
+            files: regressions
                 .iter()
                 .map(|finding| finding.place.file)
                 .collect(),

@@ -69,7 +69,9 @@ pub(super) fn select_fixes<'f>(
                 continue;
             }
             let text = sources.get(file).text();
-            let shared = shared.entry(file).or_insert_with(|| shared_values(text));
+            let shared = shared
+                .entry(file)
+                .or_insert_with(|| find_aliased_values(text));
             let shared = shared
                 .get(finding.subject.document)
                 .map_or(&[][..], Vec::as_slice);
@@ -116,12 +118,12 @@ fn is_taken(taken: &BTreeSet<Span>, span: Span) -> bool {
 /// An anchored value and its aliases.
 #[derive(Debug)]
 struct AliasedValue {
-    at: Span,
+    span: Span,
     aliases: Vec<Span>,
 }
 
 /// Returns the aliased values of each document.
-fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
+fn find_aliased_values(text: &str) -> Vec<Vec<AliasedValue>> {
     if !text.contains('&') {
         return Vec::new();
     }
@@ -138,7 +140,7 @@ fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
             aliases
                 .into_iter()
                 .map(|(target, aliases)| AliasedValue {
-                    at: tree.span(target),
+                    span: tree.span(target),
                     aliases,
                 })
                 .collect(),
@@ -171,9 +173,9 @@ fn all_aliases_need_fix(
     let edited_values: Vec<&AliasedValue> = shared
         .iter()
         .filter(|shared| {
-            edits
-                .iter()
-                .any(|edit| edit.span.start <= shared.at.end && shared.at.start <= edit.span.end)
+            edits.iter().any(|edit| {
+                edit.span.start <= shared.span.end && shared.span.start <= edit.span.end
+            })
         })
         .collect();
     let [value] = edited_values[..] else {

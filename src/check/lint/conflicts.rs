@@ -18,7 +18,7 @@ use crate::check::rules::{self, ReferencesView, RuleCheck};
 /// The conflicts of all updated profiles.
 #[derive(Default)]
 pub(super) struct UpdateConflicts<'a> {
-    by_place: ConflictsByProfile<'a>,
+    in_use: ConflictsByProfile<'a>,
     pinned_pools: ConflictsByProfile<'a>,
     /// The Shoots that may use a removed entry through a missing profile or a partial version.
     pub(super) possible_users: Vec<UnreadableUser>,
@@ -64,7 +64,7 @@ impl<'a> UpdateConflicts<'a> {
             let conflicts =
                 snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
             if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
-                let pools = unchecked::pinned_pools(
+                let pools = unchecked::find_pinned_pools(
                     specs.0,
                     specs.1,
                     uses,
@@ -91,15 +91,15 @@ impl<'a> UpdateConflicts<'a> {
             keep_certain(&mut pinned_pools, ambiguities);
         }
         Self {
-            by_place: conflicts_by_profile,
+            in_use: conflicts_by_profile,
             pinned_pools,
             possible_users,
         }
     }
 
     pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
-        let [conflicts, pools] = [&self.by_place, &self.pinned_pools]
-            .map(|by_profile| by_profile.get(&item.object_id()));
+        let [conflicts, pools] =
+            [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
             return;
         };
@@ -175,7 +175,7 @@ fn find_possible_users<'a>(
         .iter()
         .map(|conflict| conflict.user.object_id())
         .collect();
-    let mut partial = unchecked::partial_version_users((old, new), parent, uses, settings.now);
+    let mut partial = unchecked::find_partial_version_users((old, new), parent, uses, settings.now);
     // Shoots with a conflict or an unreadable field are already reported.
     partial.retain(|shoot| !definite.contains(&shoot.object_id()) && is_fully_readable(shoot));
     let orphans = snapshot

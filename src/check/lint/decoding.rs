@@ -78,7 +78,7 @@ impl<'a> DecodingCheck<'_, 'a> {
                 .iter()
                 .filter(|item| is_checked(item.file, item.document))
             {
-                self.object(item, sources, &mut findings);
+                self.check_object(item, sources, &mut findings);
             }
         }
         findings.retain(|finding| {
@@ -89,7 +89,7 @@ impl<'a> DecodingCheck<'_, 'a> {
         findings
     }
 
-    fn object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
+    fn check_object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
         let mut findings = Vec::new();
         // The provider determines how `providerConfig` is decoded and what its type is called.
         let extension = if item.shape.is_empty() {

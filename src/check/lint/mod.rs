@@ -66,7 +66,7 @@ pub use outcome::{
 pub(crate) use postprocess::sort_findings;
 pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
 pub(crate) use request::{LintRequest, LintedUpdate};
-pub(crate) use shoot::{maintenance, offers};
+pub(crate) use shoot::{build_catalogs, build_planners};
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{introduced_errors, lint_as_update};
 pub(crate) use upgrade::take_upgrade_findings;
@@ -78,7 +78,7 @@ static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
 });
 
 /// The number of objects that a thread validates per batch.
-const BATCH: usize = 64;
+const BATCH_SIZE: usize = 64;
 
 /// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
 pub(crate) fn lint_snapshot<'a>(
@@ -92,7 +92,7 @@ pub(crate) fn lint_snapshot<'a>(
     let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, progress);
     let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
-    summarize(checked, snapshot, stored, pairs, settings)
+    summarize_findings(checked, snapshot, stored, pairs, settings)
 }
 
 /// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
@@ -131,13 +131,13 @@ fn check_snapshot<'a>(
         sources,
         parents: snapshot.parents(),
         dependents: &ShootsByProfile::from_snapshot(snapshot),
-        references: &UpdateConflicts::new(snapshot, stored, pairs, settings),
+        conflicts: &UpdateConflicts::new(snapshot, stored, pairs, settings),
         shoots: shoot::ShootLintContext {
-            ties: snapshot.ties(),
-            referred: &referred,
-            catalogs: &shoot::offers(&matchers, settings.now),
-            maintenance: &shoot::maintenance(&matchers, settings.now),
-            image_lookups: &shoot::artifacts(&referred),
+            ambiguities: snapshot.ties(),
+            profiles: &referred,
+            catalogs: &shoot::build_catalogs(&matchers, settings.now),
+            maintenance: &shoot::build_planners(&matchers, settings.now),
+            image_lookups: &shoot::build_image_lookups(&referred),
             projects,
             hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
         },
@@ -150,7 +150,7 @@ fn check_snapshot<'a>(
     let batches = threads::parallel_map(
         &items,
         threads::MOST,
-        BATCH,
+        BATCH_SIZE,
         |items| {
             let mut out = BatchResult::default();
             for item in items {
@@ -173,12 +173,12 @@ fn check_snapshot<'a>(
     BatchResult {
         findings,
         partial,
-        possible_users: run.references.possible_users.clone(),
+        possible_users: run.conflicts.possible_users.clone(),
     }
 }
 
 /// Filters, sorts and counts the findings.
-fn summarize<'a>(
+fn summarize_findings<'a>(
     checked: BatchResult,
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
@@ -186,7 +186,8 @@ fn summarize<'a>(
     settings: &Settings,
 ) -> LintOutcome {
     let partial = BTreeSet::from_iter(checked.partial);
-    let mut outcome = postprocess::finish(snapshot, stored, &partial, checked.findings, settings);
+    let mut outcome =
+        postprocess::build_outcome(snapshot, stored, &partial, checked.findings, settings);
     outcome.unread_users = cross_object::find_unreadable_users(snapshot, pairs);
     outcome.unread_users.extend(checked.possible_users);
     outcome.ambiguous = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
@@ -251,7 +252,7 @@ struct LintContext<'a> {
     sources: &'a Sources,
     parents: &'a ParentIndex<'a>,
     dependents: &'a ShootsByProfile<'a>,
-    references: &'a UpdateConflicts<'a>,
+    conflicts: &'a UpdateConflicts<'a>,
     shoots: shoot::ShootLintContext<'a>,
     patches: &'a ShootPatches<'a>,
     /// Whether an unreadable document may contain a stored object.
@@ -311,15 +312,15 @@ fn lint_object<'a>(
         own: &unread,
         parent: unread_parent.as_ref(),
         stored,
-        refused: &rejected,
+        rejected: &rejected,
         item,
     };
     if old.is_none() && run.hides_stored {
         unreadable.stored = Some(&ALL_UNREADABLE);
     }
     // The parent is unknown if it is ambiguous or may be in an unreadable document.
-    let is_parent_unknown =
-        parent.is_none() && run.shoots.hides_profiles || run.shoots.ties.for_user(item).is_some();
+    let is_parent_unknown = parent.is_none() && run.shoots.hides_profiles
+        || run.shoots.ambiguities.for_user(item).is_some();
     if is_parent_unknown && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
         unreadable.parent = Some(&ALL_UNREADABLE);
     }
@@ -348,7 +349,7 @@ fn lint_object<'a>(
         }
         ObjectSpec::Shoot(_) => {
             if let Some(written) = item.shoot() {
-                is_complete = run.shoots.knows(item, &written);
+                is_complete = run.shoots.has_readable_profile(item, &written);
                 let input = (run.sources.deployment(), &rejected);
                 shoot::lint_shoot(
                     item,
@@ -404,7 +405,7 @@ fn run_object_rules<'a>(
             _ => {}
         }
     }
-    run.references.report(item, findings);
+    run.conflicts.report(item, findings);
     // Do not also report a misspelled field as missing.
     let misspelled = findings
         .iter()
@@ -443,7 +444,7 @@ fn lint_cloud_profile<'a>(
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
     let (mut rejected, mut unread) = (
-        Cow::Borrowed(unreadable.refused),
+        Cow::Borrowed(unreadable.rejected),
         Cow::Borrowed(unreadable.own),
     );
     effective::default(&mut profile);

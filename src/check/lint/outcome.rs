@@ -93,11 +93,11 @@ impl LintOutcome {
                 .count()
         });
         summary.files = self.files.len();
-        summary.fixable = Fixable::of(&self.findings);
+        summary.fixable = Fixable::from_findings(&self.findings);
     }
 
     /// The errors of a document.
-    pub(crate) fn errors_of(&self, file: FileId, document: usize) -> Vec<Finding> {
+    pub(crate) fn errors_in_document(&self, file: FileId, document: usize) -> Vec<Finding> {
         let errors = self.findings.iter().filter(|finding| {
             finding.severity == Severity::Error
                 && finding.place.file == file
@@ -177,7 +177,7 @@ pub struct Fixable {
 
 impl Fixable {
     /// Counts the available fixes.
-    pub(crate) fn of<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
+    pub(crate) fn from_findings<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
         let mut counts = Self::default();
         for fix in findings
             .into_iter()

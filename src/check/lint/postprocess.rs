@@ -20,7 +20,7 @@ use crate::check::suppress::{
 
 /// Builds the outcome of a run. `partial` holds the documents that were only partly validated,
 /// because of a rejection or missing information.
-pub(super) fn finish(
+pub(super) fn build_outcome(
     snapshot: &Snapshot<'_>,
     stored: &Landscape<'_>,
     partial: &BTreeSet<(FileId, usize)>,
@@ -39,7 +39,7 @@ pub(super) fn finish(
     let tracked = settings.answers.then_some(&objects[..]);
     let mut tracker = FindingTracker::new(tracked, &findings);
     findings.retain(is_selected);
-    tracker.record_filter(&findings, FilterReason::Show);
+    tracker.record_filter(&findings, FilterReason::NotSelected);
     drop_rejected_shadows(&mut findings);
     tracker.recount(&findings);
     add_anchors(&mut findings);
@@ -53,7 +53,7 @@ pub(super) fn finish(
         false => SuppressionIndex::default(),
     };
     let mut ignored = suppressions.apply(&mut findings, sources);
-    tracker.record_filter(&findings, FilterReason::Silence);
+    tracker.record_filter(&findings, FilterReason::Suppressed);
     let auditor = SuppressionAuditor {
         settings,
         partial,
@@ -76,7 +76,7 @@ pub(super) fn finish(
     tracker.recount(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
         ignored += baseline.apply(&mut findings);
-        tracker.record_filter(&findings, FilterReason::Silence);
+        tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
         meta_findings.retain(is_selected);
         findings.append(&mut meta_findings);
@@ -88,14 +88,14 @@ pub(super) fn finish(
         }
     }
     let not_shown = hide_below_level(&mut findings, settings);
-    tracker.record_filter(&findings, FilterReason::Show);
+    tracker.record_filter(&findings, FilterReason::NotSelected);
     rules::causes::link_causes(
         &mut findings,
         all_files.iter().copied(),
         objects.iter().copied().chain(&landscape.patches),
     );
     sort_findings(&mut findings, sources);
-    let skipped = skipped(landscape);
+    let skipped = list_skipped_documents(landscape);
     let summary = Summary {
         documents: objects.len()
             + landscape.patches.len()
@@ -191,7 +191,7 @@ fn count_parsers(files: &[&ParsedFile<'_>]) -> ParserCounts {
     readers
 }
 
-fn skipped(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
+fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
     let owned = |text: Option<&str>| text.map(str::to_owned);
     let foreign = landscape
         .others

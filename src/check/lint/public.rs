@@ -83,7 +83,7 @@ pub fn lint_paired<'a>(
     let [input, context, old] = files;
     let request = LintRequest {
         old,
-        known,
+        pairing: known,
         ..LintRequest::new(sources, input, context, settings)
     };
     request.run_with(progress, &|_, _| {})

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{LintOutcome, check_snapshot, summarize};
+use super::{LintOutcome, check_snapshot, summarize_findings};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
@@ -21,7 +21,7 @@ pub(crate) struct LintRequest<'a> {
     /// The objects that `input` updates.
     pub old: &'a [&'a ParsedFile<'a>],
     /// A precomputed pairing of `input` and `old`.
-    pub known: Option<&'a KnownPairing<'a>>,
+    pub pairing: Option<&'a KnownPairing<'a>>,
     pub settings: &'a Settings,
 }
 
@@ -48,7 +48,7 @@ impl<'a> LintRequest<'a> {
             input,
             context,
             old: &[],
-            known: None,
+            pairing: None,
             settings,
         }
     }
@@ -69,7 +69,7 @@ impl<'a> LintRequest<'a> {
         progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
     ) -> LintOutcome {
-        let (sources, settings, known) = (self.sources, self.settings, self.known);
+        let (sources, settings, known) = (self.sources, self.settings, self.pairing);
         let (files, old_files) = (self.input, self.old);
         // A file that is given both ways counts as input.
         let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
@@ -110,6 +110,6 @@ impl<'a> LintRequest<'a> {
             exports: &exports,
         };
         revise(&update, &mut checked.findings);
-        summarize(checked, &snapshot, &stored, &pairs, settings)
+        summarize_findings(checked, &snapshot, &stored, &pairs, settings)
     }
 }

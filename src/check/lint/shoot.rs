@@ -33,18 +33,18 @@ static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
 /// The per-profile data needed to validate Shoots.
 #[derive(Clone, Copy)]
 pub(super) struct ShootLintContext<'a> {
-    pub(super) referred: &'a ShootProfiles<'a>,
+    pub(super) profiles: &'a ShootProfiles<'a>,
     pub(super) catalogs: &'a BTreeMap<usize, ProfileCatalog<'a>>,
     pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
     pub(super) image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
-    pub(super) ties: &'a ProfileAmbiguities<'a>,
+    pub(super) ambiguities: &'a ProfileAmbiguities<'a>,
     pub(super) projects: &'a ProjectNames<'a>,
     /// Whether an unreadable document may contain a profile.
     pub(super) hides_profiles: bool,
 }
 
 /// Builds the admission lookup tables of each referenced profile.
-pub(crate) fn offers<'a>(
+pub(crate) fn build_catalogs<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, ProfileCatalog<'a>> {
@@ -58,7 +58,7 @@ pub(crate) fn offers<'a>(
 }
 
 /// Builds the maintenance planner of each referenced profile.
-pub(crate) fn maintenance<'a>(
+pub(crate) fn build_planners<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, PlanCache<'a>> {
@@ -70,7 +70,7 @@ pub(crate) fn maintenance<'a>(
 }
 
 /// Builds the image lookup of each profile with a supported provider.
-pub(super) fn artifacts<'a>(
+pub(super) fn build_image_lookups<'a>(
     referred: &'a ShootProfiles<'a>,
 ) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
     let lookup = |(index, effective): (usize, &'a EffectiveProfile<'a>)| {
@@ -81,11 +81,15 @@ pub(super) fn artifacts<'a>(
 
 impl<'a> ShootLintContext<'a> {
     /// Whether a Shoot's profile is available and readable.
-    pub(super) fn knows(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> bool {
-        matches!(self.of(item, shoot), ProfileLookup::Known(..))
+    pub(super) fn has_readable_profile(
+        self,
+        item: &'a DecodedObject<'a>,
+        shoot: &Shoot<'a>,
+    ) -> bool {
+        matches!(self.find_profile(item, shoot), ProfileLookup::Known(..))
     }
 
-    fn of(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> ProfileLookup<'a> {
+    fn find_profile(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> ProfileLookup<'a> {
         let Some(reference) = shoot.profile() else {
             return ProfileLookup::Nothing;
         };
@@ -96,10 +100,10 @@ impl<'a> ShootLintContext<'a> {
             family: None,
             rest: None,
         };
-        if self.ties.for_user(item).is_some() {
+        if self.ambiguities.for_user(item).is_some() {
             return unknown;
         }
-        match self.referred.of(item) {
+        match self.profiles.of(item) {
             None | Some((_, Err(_))) if self.hides_profiles => unknown,
             Some((_, Err(no_parent)))
                 if no_parent.item.unread.hides_any(["spec.parent".into()]) =>
@@ -129,7 +133,7 @@ impl<'a> ShootLintContext<'a> {
     }
 }
 
-fn known<'a>(profile: ProfileLookup<'a>) -> ProfileAvailability<'a, 'a> {
+fn to_availability<'a>(profile: ProfileLookup<'a>) -> ProfileAvailability<'a, 'a> {
     match profile {
         ProfileLookup::Nothing => ProfileAvailability::Nothing,
         ProfileLookup::Unread { family, .. } => ProfileAvailability::Absent { family },
@@ -161,9 +165,9 @@ pub(super) fn lint_shoot<'a>(
     // Treat a Shoot that already exists as unchanged.
     let stored =
         replaced.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
-    let profile = profiles.of(item, written);
+    let profile = profiles.find_profile(item, written);
     let profile_index = profiles
-        .referred
+        .profiles
         .of(item)
         .map(|(index, _)| index)
         .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
@@ -185,7 +189,7 @@ pub(super) fn lint_shoot<'a>(
                 manifest: old.cursor(),
                 shoot,
                 unknown: old_gaps.as_ref().and_then(ManifestGaps::if_any),
-                profile: known(profiles.of(old, shoot)),
+                profile: to_availability(profiles.find_profile(old, shoot)),
             })
         }
         (_, Some(_)) => PreviousShoot::Identical,
@@ -196,7 +200,7 @@ pub(super) fn lint_shoot<'a>(
             manifest: item.cursor(),
             shoot: written,
             unknown: gaps.if_any(),
-            profile: known(profile),
+            profile: to_availability(profile),
         },
         previous,
         is_create: create,
@@ -218,14 +222,14 @@ pub(super) fn lint_shoot<'a>(
             PlannedMaintenance { cluster, plan }
         });
     let candidates: Vec<&DecodedObject<'_>> =
-        profiles.referred.candidates_with_same_name(item).collect();
+        profiles.profiles.candidates_with_same_name(item).collect();
     let view = ShootView {
         item,
         written,
         judged: admitted,
         of_extension: &decision.extension_errors,
         profile,
-        referred: profiles.referred,
+        referred: profiles.profiles,
         namesakes: &candidates,
         old: stored.map(|(item, _)| item),
         settings,
@@ -263,7 +267,12 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     // Default the stored Shoot the same way, so that unchanged pools still compare equal.
     let request = ShootRequest {
         profile: ProfileAvailability::Offer(catalog),
-        old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
+        old: stored.map(|(item, shoot)| {
+            (
+                shoot,
+                to_partial_availability(profiles.find_profile(item, shoot)),
+            )
+        }),
         create: view.settings.operation == Operation::Create,
         gates: view.settings.gates,
     };
@@ -307,12 +316,12 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
 }
 
 /// Like [`to_availability`], but falls back to the readable fields of a partly unreadable profile.
-fn readable_part(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
+fn to_partial_availability(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
     match profile {
         ProfileLookup::Unread {
             rest: Some((_, catalog)),
             ..
         } => ProfileAvailability::Offer(catalog),
-        _ => known(profile),
+        _ => to_availability(profile),
     }
 }

@@ -18,7 +18,7 @@ pub(super) struct UnreadableParts<'a> {
     /// Set if the object is validated as an update.
     pub stored: Option<&'a UnreadableFields>,
     /// The fields that strict decoding already reports.
-    pub refused: &'a RejectedFields,
+    pub rejected: &'a RejectedFields,
     pub item: &'a DecodedObject<'a>,
 }
 

@@ -39,9 +39,9 @@ pub struct FilteredCounts {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FilterReason {
     /// They are suppressed.
-    Silence,
+    Suppressed,
     /// Their rule or severity is not selected.
-    Show,
+    NotSelected,
 }
 
 /// The verdicts for all objects.
@@ -66,29 +66,29 @@ impl LintVerdicts {
 
 /// Counts how many findings of each object the successive filters remove.
 pub(super) struct FindingTracker {
-    is_on: bool,
-    answers: LintVerdicts,
+    is_enabled: bool,
+    verdicts: LintVerdicts,
     /// Object indices, by the subject that their findings point to.
     by_subject: BTreeMap<SubjectId, usize>,
     /// The only object in each document, to which syntax findings are attributed.
     by_document: BTreeMap<(FileId, usize), Option<usize>>,
     /// The findings left after the last filter: per object, and without an object.
-    left: (Vec<usize>, usize),
+    remaining: (Vec<usize>, usize),
 }
 
 impl FindingTracker {
     /// Starts tracking. Pass `None` to disable the tracker.
     pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
         let mut new = Self {
-            is_on: items.is_some(),
-            answers: LintVerdicts::default(),
+            is_enabled: items.is_some(),
+            verdicts: LintVerdicts::default(),
             by_subject: BTreeMap::new(),
             by_document: BTreeMap::new(),
-            left: (Vec::new(), 0),
+            remaining: (Vec::new(), 0),
         };
         for (index, item) in items.into_iter().flatten().enumerate() {
             let document = item.document.index;
-            new.answers.of_objects.push(LintVerdict {
+            new.verdicts.of_objects.push(LintVerdict {
                 file: item.file,
                 document,
                 path: item.object.prefix.clone(),
@@ -105,10 +105,10 @@ impl FindingTracker {
         }
         new.recount(findings);
         for finding in findings {
-            let Some(index) = new.object_of(finding) else {
+            let Some(index) = new.find_object(finding) else {
                 continue;
             };
-            let verdict = &mut new.answers.of_objects[index];
+            let verdict = &mut new.verdicts.of_objects[index];
             let is_error = finding.severity == Severity::Error;
             verdict.refused |= is_error && finding.stage.is_some();
             verdict.doubtful |= finding.severity > Severity::Note;
@@ -116,7 +116,7 @@ impl FindingTracker {
         new
     }
 
-    fn object_of(&self, finding: &Finding) -> Option<usize> {
+    fn find_object(&self, finding: &Finding) -> Option<usize> {
         let subject = &finding.subject;
         let by_document = || {
             let document = (finding.place.file, subject.document);
@@ -132,10 +132,10 @@ impl FindingTracker {
     }
 
     fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
-        let mut counts = vec![0; self.answers.of_objects.len()];
+        let mut counts = vec![0; self.verdicts.of_objects.len()];
         let mut others = 0;
         for finding in findings {
-            match self.object_of(finding) {
+            match self.find_object(finding) {
                 Some(index) => counts[index] += 1,
                 None => others += 1,
             }
@@ -145,39 +145,39 @@ impl FindingTracker {
 
     /// Records the findings that a filter removed.
     pub(crate) fn record_filter(&mut self, findings: &[Finding], step: FilterReason) {
-        if !self.is_on {
+        if !self.is_enabled {
             return;
         }
         let count = |hidden: &mut FilteredCounts, removed: usize| match step {
-            FilterReason::Silence => hidden.silenced += removed,
-            FilterReason::Show => hidden.not_shown += removed,
+            FilterReason::Suppressed => hidden.silenced += removed,
+            FilterReason::NotSelected => hidden.not_shown += removed,
         };
         let left = self.count(findings);
-        let (before, others) = &self.left;
-        let counts = self.answers.of_objects.iter_mut();
+        let (before, others) = &self.remaining;
+        let counts = self.verdicts.of_objects.iter_mut();
         for ((verdict, before), left) in counts.zip(before).zip(&left.0) {
             let removed = before.saturating_sub(*left);
             count(&mut verdict.hidden, removed);
-            count(&mut self.answers.hidden, removed);
+            count(&mut self.verdicts.hidden, removed);
         }
-        count(&mut self.answers.hidden, others.saturating_sub(left.1));
-        self.left = left;
+        count(&mut self.verdicts.hidden, others.saturating_sub(left.1));
+        self.remaining = left;
     }
 
     /// Recounts after an internal step, without recording anything as filtered out.
     pub(crate) fn recount(&mut self, findings: &[Finding]) {
-        if self.is_on {
-            self.left = self.count(findings);
+        if self.is_enabled {
+            self.remaining = self.count(findings);
         }
     }
 
     /// Links the remaining findings to their objects and returns the verdicts.
     pub(crate) fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
         for (position, finding) in findings.iter().enumerate() {
-            if let Some(index) = self.object_of(finding) {
-                self.answers.of_objects[index].findings.push(position);
+            if let Some(index) = self.find_object(finding) {
+                self.verdicts.of_objects[index].findings.push(position);
             }
         }
-        self.answers
+        self.verdicts
     }
 }

@@ -9,7 +9,7 @@ use crate::check::rules::FindingBuilder;
 use crate::edit::{remove_duplicate_item, replace_name, replace_scalar};
 
 /// Adds an unsafe fix that replaces a name with the suggested one.
-pub(super) fn write_instead(
+pub(super) fn add_name_fix(
     report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
@@ -19,7 +19,7 @@ pub(super) fn write_instead(
 }
 
 /// Adds an unsafe fix that replaces a value with the suggested one.
-pub(super) fn replace_by(
+pub(super) fn add_value_fix(
     report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
@@ -65,7 +65,7 @@ pub(super) fn replace_span(span: Span, text: impl Into<String>) -> Vec<Edit> {
 }
 
 /// Adds a safe fix that removes a list item if it is identical to an earlier one.
-pub(super) fn without_repetition(
+pub(super) fn add_duplicate_removal(
     report: FindingBuilder,
     item: &DecodedObject<'_>,
     path: impl Into<FieldPath>,
@@ -76,7 +76,7 @@ pub(super) fn without_repetition(
 }
 
 /// Sorts and deduplicates edits. Returns none if any overlap.
-pub(super) fn sorted(mut edits: Vec<Edit>) -> Vec<Edit> {
+pub(super) fn sort_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     edits.sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
     edits.dedup();
     let overlap = edits
@@ -96,9 +96,9 @@ mod tests {
             text: "x".to_owned(),
         };
         assert_eq!(
-            sorted(vec![edit(4, 5), edit(1, 2), edit(4, 5)]),
+            sort_edits(vec![edit(4, 5), edit(1, 2), edit(4, 5)]),
             [edit(1, 2), edit(4, 5)]
         );
-        assert_eq!(sorted(vec![edit(1, 3), edit(2, 4)]), []);
+        assert_eq!(sort_edits(vec![edit(1, 3), edit(2, 4)]), []);
     }
 }

@@ -43,13 +43,13 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
          `cpcap uses` lists what the Shoots use",
     );
     for shoot in shoots.iter().take(SHOWN) {
-        report = report.also_in_object(shoot, reference(shoot), "used here");
+        report = report.also_in_object(shoot, locate_reference(shoot), "used here");
     }
     reporter.report(report);
 }
 
 /// The span of a Shoot's profile reference.
-fn reference(shoot: &DecodedObject<'_>) -> Span {
+fn locate_reference(shoot: &DecodedObject<'_>) -> Span {
     let reference = match &shoot.body {
         ObjectSpec::Shoot(profile) => profile.map(|profile| profile.name.span),
         ObjectSpec::CloudProfile(_) | ObjectSpec::NamespacedCloudProfile(_) => None,

@@ -8,7 +8,7 @@ pub(super) const LOOKALIKES: &[char] = &[
 ];
 
 /// Returns help for the first such character in `text`.
-pub(super) fn help(text: &str) -> Option<String> {
+pub(super) fn suggest_replacement(text: &str) -> Option<String> {
     let character = text.chars().find(|c| LOOKALIKES.contains(c))?;
     Some(format!(
         "replace U+{:04X} with a regular space; such characters usually come from text pasted \

@@ -23,7 +23,7 @@ pub struct FindingBuilder {
     help: Option<String>,
     related: Vec<(Option<FileId>, Span, String)>,
     fix: Option<Fix>,
-    meant: Option<FieldPath>,
+    intended_field: Option<FieldPath>,
     needs: Vec<FieldPath>,
     follows: bool,
 }
@@ -44,7 +44,7 @@ impl FindingBuilder {
             help: None,
             related: Vec::new(),
             fix: None,
-            meant: None,
+            intended_field: None,
             needs: Vec::new(),
             follows: false,
         }
@@ -96,7 +96,7 @@ impl FindingBuilder {
     /// The path that the author most likely meant.
     #[must_use]
     pub fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
-        self.meant = Some(path.into());
+        self.intended_field = Some(path.into());
         self
     }
 
@@ -202,9 +202,9 @@ pub struct Reporter<'a> {
     file: FileId,
     target: FindingTarget<'a>,
     prefix: &'a FieldPath,
-    among: Option<ParentContext<'a>>,
-    rewriting: Option<&'a WebhookMutation>,
-    out: &'a mut Vec<Finding>,
+    parent: Option<ParentContext<'a>>,
+    mutation: Option<&'a WebhookMutation>,
+    findings: &'a mut Vec<Finding>,
 }
 
 /// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
@@ -306,28 +306,34 @@ impl<'a> Reporter<'a> {
             file,
             target,
             prefix,
-            among: None,
-            rewriting: None,
-            out,
+            parent: None,
+            mutation: None,
+            findings: out,
         }
     }
 
     /// Sets the parent that a NamespacedCloudProfile is validated against.
     #[must_use]
     pub fn among(self, among: Option<ParentContext<'a>>) -> Self {
-        Self { among, ..self }
+        Self {
+            parent: among,
+            ..self
+        }
     }
 
     /// Sets the changes that a webhook made before validation.
     #[must_use]
     pub fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
-        Self { rewriting, ..self }
+        Self {
+            mutation: rewriting,
+            ..self
+        }
     }
 
     /// Resolves a span to a location. Marked spans belong to the parent's file.
     fn place(&self, file: Option<FileId>, span: Span) -> Place {
         let file = file.unwrap_or(self.file);
-        match self.among {
+        match self.parent {
             Some(context) if span.is_elsewhere() => Place {
                 file: context.file,
                 span: span.unmarked(),
@@ -357,7 +363,7 @@ impl<'a> Reporter<'a> {
                 false
             }
             None => {
-                if let Some(context) = self.among {
+                if let Some(context) = self.parent {
                     report
                         .related
                         .push((None, context.reference, "inherited here".to_owned()));
@@ -370,7 +376,7 @@ impl<'a> Reporter<'a> {
     pub fn report(&mut self, mut report: FindingBuilder) {
         let inherited = self.relocate_to_child(&mut report);
         let relation = self
-            .among
+            .parent
             .and_then(|context| Some((context.how?, context.parent)));
         let place = self.place(None, report.span);
         let related: Vec<Label> = report
@@ -386,7 +392,7 @@ impl<'a> Reporter<'a> {
         } else {
             report.origin.unwrap_or(self.rule.origin)
         };
-        let merged = self.among.is_some_and(|context| context.merged);
+        let merged = self.parent.is_some_and(|context| context.merged);
         let to_merged_path = |field: FieldPath| match field.after(["spec"]).filter(|_| merged) {
             Some(below) => FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below)),
             None => field,
@@ -402,10 +408,10 @@ impl<'a> Reporter<'a> {
         if inherited {
             message += "; inherited from the parent";
         }
-        if let Some(mutation) = self.rewriting {
+        if let Some(mutation) = self.mutation {
             message += &mutation.message_suffix(&to_merged_path(report.field.clone()), place);
         }
-        self.out.push(Finding {
+        self.findings.push(Finding {
             rule: self.rule.name,
             severity: report.severity.unwrap_or(self.rule.severity),
             origin,
@@ -423,7 +429,7 @@ impl<'a> Reporter<'a> {
             related,
             fix: report.fix,
             anchor: String::new(),
-            meant: report.meant.map(prefixed),
+            meant: report.intended_field.map(prefixed),
             needs: report.needs.into_iter().map(prefixed).collect(),
             follows: report.follows,
             inherited,

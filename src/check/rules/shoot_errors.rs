@@ -316,23 +316,23 @@ pub fn report_error<'a>(
             at,
         }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::value(shoot, error, what, allowed, *in_region, *at),
+            disallowed_in_shoot::report_value(shoot, error, what, allowed, *in_region, *at),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::NoPolicy { allowed, at }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::no_policy(shoot, error, allowed, *at),
+            disallowed_in_shoot::report_missing_policy(shoot, error, allowed, *at),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::LostImage { image }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::lost_image(shoot, error, image),
+            disallowed_in_shoot::report_removed_image(shoot, error, image),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::Unsupported(field)) => (
             &unsupported_pool_setting::RULE,
-            unsupported_pool_setting::field(shoot, error, field),
+            unsupported_pool_setting::report_field(shoot, error, field),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::SeveralZones(zones)) => (
             &unsupported_pool_setting::RULE,
-            unsupported_pool_setting::zones(shoot, error, *zones),
+            unsupported_pool_setting::report_zones(shoot, error, *zones),
         ),
     })
 }

@@ -126,7 +126,7 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
 }
 
 /// Visits each image whose name and update strategy are validated.
-pub(super) fn images<'a, 't: 'a>(
+pub(super) fn machine_images<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineImage<'t>),
 ) {
@@ -185,7 +185,7 @@ fn visit_versions<'a, 't: 'a>(
 }
 
 /// The flavors of all image versions.
-pub(super) fn flavors<'a, 't: 'a>(
+pub(super) fn capability_flavors<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a Flavor<'t>),
 ) {
@@ -253,7 +253,7 @@ pub(super) fn capability_maps(
     view: &ProfileView<'_>,
     mut visit: impl FnMut(&Path<'_>, &[Capability<'_>]),
 ) {
-    flavors(view, |path, flavor| visit(path, &flavor.capabilities));
+    capability_flavors(view, |path, flavor| visit(path, &flavor.capabilities));
     first_machine_types(view, |path, machine_type| {
         visit(&path.field("capabilities"), &machine_type.capabilities);
     });

@@ -23,12 +23,12 @@ pub fn set_anchors<'f, 's: 'f>(
     let files: BTreeMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();
     for finding in findings {
         if let Some(file) = files.get(&finding.place.file) {
-            finding.anchor = anchor(file, finding.place.span);
+            finding.anchor = build_anchor(file, finding.place.span);
         }
     }
 }
 
-fn anchor(file: &ParsedFile<'_>, span: Span) -> String {
+fn build_anchor(file: &ParsedFile<'_>, span: Span) -> String {
     let document = file.document_at(span.start);
     let mut out = document.map_or_else(String::new, |document| {
         key_path(&document.tree, file.text, span.start)

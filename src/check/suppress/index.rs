@@ -63,11 +63,11 @@ impl SuppressionIndex {
     ) -> Self {
         let mut index = Self::default();
         for file in files {
-            for suppression in comments(file, sources.get(file.file)) {
+            for suppression in find_suppression_comments(file, sources.get(file.file)) {
                 index.add(suppression);
             }
         }
-        for suppression in items.filter_map(annotation) {
+        for suppression in items.filter_map(parse_annotation) {
             index.add(suppression);
         }
         index
@@ -137,19 +137,19 @@ impl SuppressionIndex {
     }
 }
 
-fn comments(file: &ParsedFile<'_>, source: &Source) -> Vec<Suppression> {
+fn find_suppression_comments(file: &ParsedFile<'_>, source: &Source) -> Vec<Suppression> {
     let comments = yaml::comments(file.text, &file.documents, NAME);
     if comments.is_empty() {
         return Vec::new();
     }
-    let next_code_lines = lines_below(source);
+    let next_code_lines = find_next_code_lines(source);
     comments
         .iter()
-        .filter_map(|comment| read(comment, file, source, &next_code_lines))
+        .filter_map(|comment| parse_comment(comment, file, source, &next_code_lines))
         .collect()
 }
 
-fn read(
+fn parse_comment(
     comment: &Comment,
     file: &ParsedFile<'_>,
     source: &Source,
@@ -192,7 +192,7 @@ fn read(
 }
 
 /// For each line, the next line that is not a comment.
-fn lines_below(source: &Source) -> Vec<usize> {
+fn find_next_code_lines(source: &Source) -> Vec<usize> {
     let lines = source.line_starts().len();
     let mut next_code_lines = vec![lines; lines];
     for line in (0..lines.saturating_sub(1)).rev() {
@@ -209,7 +209,7 @@ fn lines_below(source: &Source) -> Vec<usize> {
     next_code_lines
 }
 
-fn annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
+fn parse_annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
     let tree = &item.document.tree;
     let value = ["metadata", "annotations", ANNOTATION]
         .into_iter()

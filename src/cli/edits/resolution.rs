@@ -13,7 +13,7 @@ use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::cli::landscapes::{LandscapePreview, RenderedLandscape};
 use crate::cli::runner::LoadedInputs;
 use crate::cli::{CliError, Io};
-use crate::edit::{FileTexts, Transfer, first_difference, lost_comments};
+use crate::edit::{FileTexts, Transfer, find_dropped_comments, first_difference};
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);
@@ -230,7 +230,7 @@ impl FileEdits {
         });
         for source in changed {
             self.describe(source, &edits.descriptions[&file]);
-            let lost = lost_comments(&text(&before, source), &text(&self.texts, source));
+            let lost = find_dropped_comments(&text(&before, source), &text(&self.texts, source));
             let warning = |comment| format!("the edit deletes the comment `{comment}`");
             self.warnings.extend(lost.iter().map(warning));
         }

@@ -32,7 +32,7 @@ impl ManifestLoader<'_> {
                     continue;
                 }
                 if !revision.is_head && !deployer.targets.is_empty() {
-                    self.find_lost_target(deployer, &inventories[0], search);
+                    self.find_missing_target(deployer, &inventories[0], search);
                 }
                 if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
                     self.add_deployer_gaps(deployer, (revision, inventory), other, search);
@@ -69,7 +69,7 @@ impl ManifestLoader<'_> {
     }
 
     /// A misspelled path or a syntax error would otherwise look like a removal of the objects.
-    fn find_lost_target(
+    fn find_missing_target(
         &mut self,
         previous: &Deployer,
         head: &SourceInventory,
@@ -102,7 +102,7 @@ impl ManifestLoader<'_> {
         search: GapSearch<'_>,
     ) {
         let subject = deployer.describe();
-        let help = advice(deployer, tree, inventory, search);
+        let help = format_help(deployer, tree, inventory, search);
         let is_chart = deployer
             .targets
             .iter()
@@ -155,7 +155,7 @@ impl ManifestLoader<'_> {
     }
 }
 
-fn advice(
+fn format_help(
     deployer: &Deployer,
     tree: &FileTree,
     inventory: &SourceInventory,

@@ -95,10 +95,11 @@ impl Deployer {
                 .flat_map(|field| list_at(document, field));
             deployers.extend(patches.filter_map(|patch| Self::from_patch(file, patch)));
             let charts = list_at(document, "/helmCharts").iter();
-            deployers.extend(charts.map(|chart| Self::kustomize_chart(file, document, chart)));
+            deployers.extend(charts.map(|chart| Self::from_kustomize_chart(file, document, chart)));
             let releases = list_at(document, "/releases").iter();
-            deployers
-                .extend(releases.filter_map(|release| Self::helmfile(file, document, release)));
+            deployers.extend(
+                releases.filter_map(|release| Self::from_helmfile_release(file, document, release)),
+            );
         }
         let kind = if file.split('/').any(|part| part.starts_with("helmfile")) {
             Some(DeployerKind::HelmfileRelease)
@@ -161,7 +162,7 @@ impl Deployer {
             }
         }
         self.add_value_objects(list_at(spec, "/postBuild/substituteFrom"));
-        let mut overrides = select(
+        let mut overrides = select_fields(
             spec,
             &["components", "targetNamespace", "namePrefix", "nameSuffix"],
         );
@@ -173,7 +174,7 @@ impl Deployer {
             overrides["patches"] = json!(patches);
         }
         self.overrides = overrides;
-        self.settings = select(spec, &["path", "sourceRef", "postBuild", "commonMetadata"]);
+        self.settings = select_fields(spec, &["path", "sourceRef", "postBuild", "commonMetadata"]);
     }
 
     fn read_helm_release(&mut self, spec: &Value) {
@@ -191,10 +192,10 @@ impl Deployer {
             self.add_values_file("", file);
         }
         self.add_value_objects(list_at(spec, "/valuesFrom"));
-        self.overrides = select(spec, &["values", "valuesFrom", "postRenderers"]);
+        self.overrides = select_fields(spec, &["values", "valuesFrom", "postRenderers"]);
         self.settings = json!([
-            select(spec, &["chartRef", "releaseName", "targetNamespace"]),
-            select(chart, &["chart", "version", "sourceRef", "valuesFiles"]),
+            select_fields(spec, &["chartRef", "releaseName", "targetNamespace"]),
+            select_fields(chart, &["chart", "version", "sourceRef", "valuesFiles"]),
         ]);
     }
 
@@ -231,8 +232,8 @@ impl Deployer {
                 }
             }
             let inline = ["values", "valuesObject", "parameters", "fileParameters"];
-            overrides.push(select(&source["helm"], &inline));
-            overrides.push(select(source, &["kustomize", "plugin"]));
+            overrides.push(select_fields(&source["helm"], &inline));
+            overrides.push(select_fields(source, &["kustomize", "plugin"]));
             settings.push(source);
         }
         for generated in strings_in(&spec["generators"]) {
@@ -245,17 +246,17 @@ impl Deployer {
         self.settings = json!([settings, application["destination"], spec["generators"]]);
     }
 
-    fn helmfile(file: &str, helmfile: &Value, release: &Value) -> Option<Self> {
+    fn from_helmfile_release(file: &str, helmfile: &Value, release: &Value) -> Option<Self> {
         let chart = release["chart"].as_str()?;
         let name = string_at(release, "/name");
         let mut deployer = Self::new(DeployerKind::HelmfileRelease, file, name);
         let directory = split_path(file).0;
         deployer.add_target(directory, chart);
-        let shared = select(helmfile, &["environments", "values", "templates", "bases"]);
+        let shared = select_fields(helmfile, &["environments", "values", "templates", "bases"]);
         for text in strings_in(release).into_iter().chain(strings_in(&shared)) {
             deployer.add_values_file(directory, text);
         }
-        deployer.overrides = select(
+        deployer.overrides = select_fields(
             release,
             &[
                 "set",
@@ -273,7 +274,7 @@ impl Deployer {
         Some(deployer)
     }
 
-    fn kustomize_chart(file: &str, kustomization: &Value, chart: &Value) -> Self {
+    fn from_kustomize_chart(file: &str, kustomization: &Value, chart: &Value) -> Self {
         let (directory, name) = (split_path(file).0, string_at(chart, "/name"));
         let mut deployer = Self::new(DeployerKind::KustomizeChart, file, name);
         let home = kustomization["helmGlobals"]["chartHome"]
@@ -283,7 +284,7 @@ impl Deployer {
         for text in strings_in(chart) {
             deployer.add_values_file(directory, text);
         }
-        deployer.overrides = select(chart, &["valuesInline"]);
+        deployer.overrides = select_fields(chart, &["valuesInline"]);
         deployer.settings = chart.clone();
         deployer
     }
@@ -365,7 +366,7 @@ impl Deployer {
 }
 
 /// Returns the entries of `object` that have one of `keys` and are not empty, or else null.
-fn select(object: &Value, keys: &[&str]) -> Value {
+fn select_fields(object: &Value, keys: &[&str]) -> Value {
     let mut selected = Value::Null;
     for key in keys {
         if ![Value::Null, json!({}), json!([])].contains(&object[key]) {

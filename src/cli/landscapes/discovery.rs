@@ -29,7 +29,7 @@ pub(super) fn find_flux_roots(
         .filter(|deployer| deployer.kind == DeployerKind::FluxKustomization)
     {
         for target in &deployer.targets {
-            let inputs = inventory.inputs_of(tree, target);
+            let inputs = inventory.list_inputs(tree, target);
             if inputs.contains(&deployer.file.as_str()) {
                 roots.insert(target.clone(), vec![target.clone()]);
             }

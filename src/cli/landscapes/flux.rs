@@ -10,7 +10,7 @@ use crate::cli::landscapes::content::{contains_gardener_objects, parse_documents
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux_jobs::{helm_job, kustomize_job};
-use crate::cli::landscapes::flux_values::{ValueObject, ValueObjects, references};
+use crate::cli::landscapes::flux_values::{ValueObject, ValueObjects, list_value_references};
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::loader::{ManifestLoader, Revision};
 use crate::cli::landscapes::render::RenderJob;
@@ -100,7 +100,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             // One Kustomization may create the ConfigMap that another reads.
             let (mut ready, mut waiting): (Vec<_>, Vec<_>) = std::mem::take(&mut walk.pending)
                 .into_iter()
-                .partition(|flux| walk.value_objects.missing(&flux.object).is_empty());
+                .partition(|flux| walk.value_objects.find_missing(&flux.object).is_empty());
             if ready.is_empty() {
                 let supplies_values = |flux: &FluxObject| walk.supplies_values(flux, &waiting);
                 let next = waiting.iter().position(supplies_values);
@@ -136,7 +136,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
     fn supplies_values(&self, flux: &FluxObject, waiting: &[FluxObject]) -> bool {
         let inputs = self
             .inventory
-            .inputs_of(self.revision.tree, &flux.deployer.targets[0]);
+            .list_inputs(self.revision.tree, &flux.deployer.targets[0]);
         let mut files = waiting
             .iter()
             .flat_map(|other| self.inventory.value_object_files(&other.deployer));
@@ -147,7 +147,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
     /// or else in the only file that defines them, unless that belongs to another cluster.
     fn read_undeployed_values(&mut self, flux: &FluxObject) {
         let (inventory, directory) = (self.inventory, split_path(&flux.deployer.file).0);
-        for name in self.value_objects.missing(&flux.object) {
+        for name in self.value_objects.find_missing(&flux.object) {
             let mut files: Vec<&str> = inventory
                 .files_defining(name)
                 .iter()
@@ -167,7 +167,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
                 }
             }
         }
-        let missing = self.value_objects.missing(&flux.object).into_iter();
+        let missing = self.value_objects.find_missing(&flux.object).into_iter();
         self.loader
             .cache
             .missing_value_objects
@@ -192,7 +192,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         self.collect(
             manifests,
             variables,
-            &self.inventory.inputs_of(self.revision.tree, entry),
+            &self.inventory.list_inputs(self.revision.tree, entry),
         );
         // The Kustomization of `flux bootstrap` applies the directory, with its own patches.
         let is_bootstrap = |flux: &FluxObject| {
@@ -278,12 +278,12 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         };
         let targets = flux.deployer.targets.iter();
         let inputs: Vec<&str> = targets
-            .flat_map(|target| self.inventory.inputs_of(self.revision.tree, target))
+            .flat_map(|target| self.inventory.list_inputs(self.revision.tree, target))
             .collect();
         let withheld = self.collect(manifests, variables.as_ref(), &inputs);
         let mut secrets = Vec::new();
-        for values in
-            references(&flux.object).filter_map(|item| self.value_objects.find(&flux.object, item))
+        for values in list_value_references(&flux.object)
+            .filter_map(|item| self.value_objects.find(&flux.object, item))
         {
             if let Some(name) = values.keys().find(|key| withheld.contains(*key)) {
                 secrets.extend(values.files.iter().map(|file| (file.clone(), name.clone())));
@@ -304,7 +304,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
     fn install_release(&mut self, flux: &FluxObject) {
         let mut job = helm_job(self.revision.tree, &flux.object, &flux.deployer);
         let (mut definitions, mut gaps) = (vec![flux.deployer.file.clone()], Vec::new());
-        for reference in references(&flux.object) {
+        for reference in list_value_references(&flux.object) {
             let values = self.value_objects.find(&flux.object, reference);
             let files = values.map_or(&[][..], |values| &values.files);
             definitions.extend_from_slice(files);

@@ -66,8 +66,9 @@ impl ValueObjects {
     }
 
     /// Returns the names that a Flux object refers to and that were not found.
-    pub(crate) fn missing<'v>(&self, object: &'v Value) -> Vec<&'v str> {
-        let missing = references(object).filter(|reference| self.find(object, reference).is_none());
+    pub(crate) fn find_missing<'v>(&self, object: &'v Value) -> Vec<&'v str> {
+        let missing = list_value_references(object)
+            .filter(|reference| self.find(object, reference).is_none());
         missing
             .map(|reference| string_at(reference, "/name"))
             .collect()
@@ -81,7 +82,7 @@ impl ValueObjects {
     ) -> (Option<Variables>, Vec<String>) {
         let (mut variables, mut files) = (Variables::default(), Vec::new());
         variables.undefined = UndefinedVariable::Empty;
-        for reference in references(object) {
+        for reference in list_value_references(object) {
             match self.find(object, reference) {
                 Some(values) => {
                     files.extend_from_slice(&values.files);
@@ -125,7 +126,7 @@ impl ValueObjects {
 }
 
 /// Returns the items of `substituteFrom` and `valuesFrom`.
-pub(super) fn references(object: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn list_value_references(object: &Value) -> impl Iterator<Item = &Value> {
     list_at(object, "/spec/postBuild/substituteFrom")
         .iter()
         .chain(list_at(object, "/spec/valuesFrom"))

@@ -52,7 +52,7 @@ impl GapSearch<'_> {
 
     /// Spells `path` as the configuration file would.
     pub(crate) fn config_path(&self, tree: &FileTree, path: &str) -> String {
-        inputs::name(&relative_path(
+        inputs::format_path(&relative_path(
             &tree.root.join(self.config_directory),
             &tree.root.join(path),
         ))

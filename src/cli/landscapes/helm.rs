@@ -118,7 +118,7 @@ impl ChartFiles {
                 .iter()
                 .filter(|entry| entry[0] == name)
                 .map(|entry| &entry[1]);
-            let version = match versions.find(|version| satisfies(version, &range)) {
+            let version = match versions.find(|version| is_in_range(version, &range)) {
                 Some(version) => version,
                 None if tree.contains(&lock) && !repository.is_empty() => {
                     return Err(RenderError::StaleLock(lock, format!("{name} {range}")));
@@ -144,7 +144,7 @@ impl ChartFiles {
     }
 }
 
-fn satisfies(version: &str, range: &str) -> bool {
+fn is_in_range(version: &str, range: &str) -> bool {
     let parsed = Version::parse(version).zip(Constraint::parse(range).ok());
     range.is_empty()
         || version == range
@@ -162,7 +162,7 @@ fn newest_archive<'f>(
             .strip_prefix(name)?
             .strip_prefix('-')?
             .strip_suffix(".tgz")?;
-        satisfies(version, range).then_some((Version::parse(version)?, file))
+        is_in_range(version, range).then_some((Version::parse(version)?, file))
     });
     archives
         .max_by(|a, b| a.0.cmp_precedence(&b.0))
@@ -205,7 +205,7 @@ pub(super) fn supported_kube_version(tree: &FileTree, chart: &str) -> Option<Str
     let mut versions = candidates
         .iter()
         .map(|(minor, patch)| format!("1.{minor}.{patch}"));
-    versions.rfind(|version| satisfies(version, range))
+    versions.rfind(|version| is_in_range(version, range))
 }
 
 /// A chart that may produce Gardener objects.

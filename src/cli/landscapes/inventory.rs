@@ -104,7 +104,7 @@ impl SourceInventory {
                 None => read(),
             };
             deployers.extend(summary.deployers.iter().cloned());
-            if inventory.chart_of(file).is_none() {
+            if inventory.find_chart(file).is_none() {
                 inventory.add_file(file, &summary);
             }
         }
@@ -181,7 +181,7 @@ impl SourceInventory {
             let is_object_file_elsewhere = |path: &String| {
                 (!is_within(path, directory)
                     || !is_manifest_name(path)
-                    || self.chart_of(path).is_some())
+                    || self.find_chart(path).is_some())
                     && contains_gardener_objects(&tree.read_lossy(path))
             };
             if self.suggests_gardener_objects(tree, kustomization)
@@ -397,7 +397,7 @@ impl SourceInventory {
     }
 
     /// Returns the files that deploying a directory reads.
-    pub(crate) fn inputs_of<'t>(&'t self, tree: &'t FileTree, directory: &str) -> Vec<&'t str> {
+    pub(crate) fn list_inputs<'t>(&'t self, tree: &'t FileTree, directory: &str) -> Vec<&'t str> {
         let inputs =
             |kustomization: &'t Kustomization| kustomization.inputs.iter().map(String::as_str);
         if let Some(kustomization) = self.kustomizations.get(directory) {
@@ -419,12 +419,12 @@ impl SourceInventory {
     ) -> (Vec<&'t str>, BTreeSet<&'t str>) {
         let (mut files, mut directories) = (Vec::new(), BTreeSet::new());
         for file in tree.files_in(directory) {
-            let outermost = parents(file)
+            let outermost = list_parents(file)
                 .filter(|parent| parent.len() > directory.len())
                 .find(|parent| self.kustomizations.contains_key(*parent));
             match outermost {
                 Some(parent) => drop(directories.insert(parent)),
-                None if self.chart_of(file).is_some() => {}
+                None if self.find_chart(file).is_some() => {}
                 None if is_manifest_name(file) && !file.ends_with(".json") => files.push(file),
                 None => {}
             }
@@ -449,8 +449,8 @@ impl SourceInventory {
     }
 
     /// Returns the directory of the innermost chart that contains `path`.
-    pub(crate) fn chart_of<'p>(&self, path: &'p str) -> Option<&'p str> {
-        parents(path)
+    pub(crate) fn find_chart<'p>(&self, path: &'p str) -> Option<&'p str> {
+        list_parents(path)
             .filter(|parent| self.chart_directories.contains(*parent))
             .last()
     }
@@ -471,7 +471,7 @@ impl SourceInventory {
     /// Returns whether `path` could be passed to `chart` as values. The files of other charts,
     /// kustomizations and releases cannot, and neither can a file that is named after another chart.
     pub(crate) fn may_be_values(&self, chart: &GardenerChart, path: &str) -> bool {
-        let Some(owner) = self.chart_of(path) else {
+        let Some(owner) = self.find_chart(path) else {
             let mut words = path.split(['/', '.']).map(|word| {
                 word.trim_end_matches("-values")
                     .trim_start_matches("values-")
@@ -491,13 +491,13 @@ impl SourceInventory {
     }
 
     pub(crate) fn is_in_gardener_chart(&self, path: &str) -> bool {
-        self.chart_of(path)
+        self.find_chart(path)
             .is_some_and(|chart| self.is_relevant(chart))
     }
 }
 
 /// Returns the directories that contain `path`, starting with the root.
-fn parents(path: &str) -> impl Iterator<Item = &str> {
+fn list_parents(path: &str) -> impl Iterator<Item = &str> {
     std::iter::once("").chain(path.match_indices('/').map(|(end, _)| &path[..end]))
 }
 

@@ -217,7 +217,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     fn display_name_in(&self, Revision { tree, is_head }: Revision<'_>, path: &str) -> String {
-        let name = inputs::name(&relative_path(self.display_root, &tree.root.join(path)));
+        let name = inputs::format_path(&relative_path(self.display_root, &tree.root.join(path)));
         match tree.label.as_ref().filter(|_| !is_head) {
             Some(label) => format!("{label}:{name}"),
             None => name,

@@ -47,7 +47,7 @@ impl ProposedLandscape {
 
 /// The Gardener objects that a source renders.
 #[derive(PartialEq)]
-enum Trial {
+enum TrialOutcome {
     Objects(BTreeSet<ObjectIdentity>, Vec<String>),
     Empty,
     Failed(String),
@@ -83,7 +83,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         let name = landscape_name(split_path(&root).1);
         // Flux applies a whole directory, so name single files only if it has other sources too.
         let is_cluster = !root.is_empty()
-            && inventory.inputs_of(&tree, &root).iter().all(|file| {
+            && inventory.list_inputs(&tree, &root).iter().all(|file| {
                 !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
             })
             && !inventory
@@ -91,7 +91,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
                 .iter()
                 .any(|chart| is_within(&chart.file, &root));
         for entry in if is_cluster { vec![root] } else { entries } {
-            proposer.consider(&name, ManifestSource::Flux(entry));
+            proposer.try_source(&name, ManifestSource::Flux(entry));
         }
     }
     let flux_paths = proposer.loader.cache.flux_paths.clone();
@@ -100,13 +100,13 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         .iter()
         .filter(|chart| !flux_paths.contains(&chart.file))
     {
-        proposer.consider_chart(&inventory, chart);
+        proposer.try_chart(&inventory, chart);
     }
     let mut rendered: HashSet<&str> = flux_paths.iter().map(String::as_str).collect();
     for root in inventory.root_kustomizations() {
         if inventory.builds_gardener_objects(&tree, root) && !flux_paths.contains(&root.file) {
             let name = landscape_name(split_path(root.directory()).1);
-            proposer.consider(
+            proposer.try_source(
                 &name,
                 ManifestSource::Kustomize(root.directory().to_owned()),
             );
@@ -139,8 +139,8 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
         _ => None,
     };
-    share_half(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
-    share_half(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
+    share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
+    share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
     Proposal {
         landscapes: (!landscapes.is_empty())
             .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
@@ -150,7 +150,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
 }
 
 impl Proposer<'_> {
-    fn render(&mut self, source: &ManifestSource) -> Trial {
+    fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
         let landscape = LandscapeConfig {
             sources: vec![source.clone()],
             ..LandscapeConfig::default()
@@ -162,8 +162,8 @@ impl Proposer<'_> {
         self.loader.add_embedded(&mut manifests);
         if let Some(failure) = self.loader.cache.failures.drain(..).next() {
             return match failure.error.is_not_installed() {
-                true => Trial::RendererMissing,
-                false => Trial::Failed(failure.error.to_string()),
+                true => TrialOutcome::RendererMissing,
+                false => TrialOutcome::Failed(failure.error.to_string()),
             };
         }
         let texts = manifests
@@ -174,32 +174,32 @@ impl Proposer<'_> {
             .map(str::to_owned)
             .collect();
         match texts.is_empty() {
-            true => Trial::Empty,
-            false => Trial::Objects(self.loader.identities(&manifests), texts),
+            true => TrialOutcome::Empty,
+            false => TrialOutcome::Objects(self.loader.identities(&manifests), texts),
         }
     }
 
-    fn consider(&mut self, name: &str, source: ManifestSource) {
+    fn try_source(&mut self, name: &str, source: ManifestSource) {
         let trial = self.render(&source);
         self.record(name, source, trial);
     }
 
-    fn record(&mut self, name: &str, source: ManifestSource, trial: Trial) {
+    fn record(&mut self, name: &str, source: ManifestSource, trial: TrialOutcome) {
         let label = format_source(&source);
         let objects = match trial {
-            Trial::Objects(objects, _) => objects,
-            Trial::RendererMissing => {
+            TrialOutcome::Objects(objects, _) => objects,
+            TrialOutcome::RendererMissing => {
                 self.remarks.push(format!(
                     "`{label}` was not tried, because its renderer is not installed"
                 ));
                 BTreeSet::new()
             }
-            Trial::Failed(error) => {
+            TrialOutcome::Failed(error) => {
                 return self
                     .remarks
                     .push(format!("`{label}` was left out: {error}"));
             }
-            Trial::Empty => {
+            TrialOutcome::Empty => {
                 let help = match source {
                     ManifestSource::Helm(_) => "; add it with a `values` file that enables them",
                     _ => "",
@@ -238,7 +238,7 @@ impl Proposer<'_> {
     }
 
     /// Tries the values files that deployers pass to the chart, and those that look like its values.
-    fn consider_chart(&mut self, inventory: &SourceInventory, chart: &GardenerChart) {
+    fn try_chart(&mut self, inventory: &SourceInventory, chart: &GardenerChart) {
         let tree = self.loader.head;
         let helm = |values: &[&str]| {
             ManifestSource::Helm(HelmRelease {
@@ -288,9 +288,9 @@ impl Proposer<'_> {
             let trial = self.render(&source);
             let is_own = is_within(last, chart.directory()) || referenced.contains(last);
             let is_useful = match &trial {
-                Trial::Objects(..) => is_own || trial != defaults,
-                Trial::RendererMissing => true,
-                Trial::Failed(_) | Trial::Empty => false,
+                TrialOutcome::Objects(..) => is_own || trial != defaults,
+                TrialOutcome::RendererMissing => true,
+                TrialOutcome::Failed(_) | TrialOutcome::Empty => false,
             };
             is_used |= is_useful;
             if is_useful || referenced.contains(last) {
@@ -311,7 +311,11 @@ impl Proposer<'_> {
 
 /// Moves each landscape that has objects of `kind` but not of `other`, and that defines nothing which
 /// another defines, into the landscapes that lack `kind`.
-fn share_half(landscapes: &mut Vec<ProposedLandscape>, kind: ObjectKind, other: ObjectKind) {
+fn share_partial_landscapes(
+    landscapes: &mut Vec<ProposedLandscape>,
+    kind: ObjectKind,
+    other: ObjectKind,
+) {
     let is_receiver = |landscape: &ProposedLandscape| landscape.has(other) && !landscape.has(kind);
     if !landscapes.iter().any(is_receiver) {
         return;
@@ -361,7 +365,7 @@ fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&
 fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
     let mut section = "landscapes:\n".to_owned();
     for ProposedLandscape { name, sources, .. } in landscapes {
-        section += &format!("- name: {}\n  sources:\n", quote(name));
+        section += &format!("- name: {}\n  sources:\n", quote_path(name));
         for source in sources {
             section += &format!("  - {}\n", format_source(source));
         }
@@ -374,7 +378,7 @@ fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
             if owner.is_none_or(|owner| owner == name)
                 && !proposed.iter().any(|parent| is_within(path, parent))
             {
-                section += &format!("  - path: {}\n", quote(path));
+                section += &format!("  - path: {}\n", quote_path(path));
                 proposed.push(path);
             }
         }
@@ -384,24 +388,24 @@ fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
 
 fn format_source(source: &ManifestSource) -> String {
     match source {
-        ManifestSource::Path(path) => format!("path: {}", quote(path)),
-        ManifestSource::Kustomize(path) => format!("kustomize: {}", quote(path)),
-        ManifestSource::Flux(path) => format!("flux: {}", quote(path)),
+        ManifestSource::Path(path) => format!("path: {}", quote_path(path)),
+        ManifestSource::Kustomize(path) => format!("kustomize: {}", quote_path(path)),
+        ManifestSource::Flux(path) => format!("flux: {}", quote_path(path)),
         ManifestSource::Helm(release) if release.values.is_empty() => {
-            format!("helm: {{chart: {}}}", quote(&release.chart))
+            format!("helm: {{chart: {}}}", quote_path(&release.chart))
         }
         ManifestSource::Helm(release) => {
-            let values: Vec<String> = release.values.iter().map(|path| quote(path)).collect();
+            let values: Vec<String> = release.values.iter().map(|path| quote_path(path)).collect();
             format!(
                 "helm: {{chart: {}, values: [{}]}}",
-                quote(&release.chart),
+                quote_path(&release.chart),
                 values.join(", ")
             )
         }
     }
 }
 
-fn quote(path: &str) -> String {
+fn quote_path(path: &str) -> String {
     match path {
         "" => ".".to_owned(),
         _ if path

@@ -32,8 +32,8 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     });
     let mut client = ProbeClient {
         server,
-        asked: 0,
-        faults: String::new(),
+        request_count: 0,
+        errors: String::new(),
         published: BTreeSet::new(),
     };
     let root = uris::from_path(&cwd);
@@ -60,9 +60,9 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     report.opened.with = client.published.len();
     client.request(requests::Shutdown::METHOD, Json::Null);
     // Forward the server's log messages.
-    io.stderr.write_all(client.faults.as_bytes())?;
+    io.stderr.write_all(client.errors.as_bytes())?;
     report.misses =
-        !is_complete || !client.faults.is_empty() || report.opened.with < report.opened.all;
+        !is_complete || !client.errors.is_empty() || report.opened.with < report.opened.all;
     let page = io.render(report.document(), args.quiet, None);
     io.stdout.write_all(page.as_bytes())?;
     Ok(Exit::from_findings(
@@ -73,17 +73,17 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
 /// An in-process LSP client.
 struct ProbeClient<'a> {
     server: LanguageServer<'a>,
-    asked: i32,
+    request_count: i32,
     /// Error responses and log messages, one per line.
-    faults: String,
+    errors: String,
     /// The URIs for which diagnostics were published.
     published: BTreeSet<String>,
 }
 
 impl ProbeClient<'_> {
     fn request(&mut self, method: &str, params: Json) {
-        self.asked += 1;
-        let request = Request::new(self.asked.into(), method.to_owned(), params);
+        self.request_count += 1;
+        let request = Request::new(self.request_count.into(), method.to_owned(), params);
         self.server
             .handle_message(Message::Request(request), |_| false);
         self.receive();
@@ -98,16 +98,16 @@ impl ProbeClient<'_> {
 
     /// Processes the server's pending messages.
     fn receive(&mut self) {
-        for message in self.server.outgoing() {
+        for message in self.server.take_outgoing() {
             match message {
                 Message::Response(Response {
                     error: Some(error), ..
-                }) => self.faults += &format!("cpcap: {}\n", error.message),
+                }) => self.errors += &format!("cpcap: {}\n", error.message),
                 Message::Notification(notification)
                     if notification.method == notifications::LogMessage::METHOD =>
                 {
                     let message = notification.params["message"].as_str().unwrap_or_default();
-                    self.faults += &format!("{message}\n");
+                    self.errors += &format!("{message}\n");
                 }
                 Message::Notification(notification)
                     if notification.method == notifications::PublishDiagnostics::METHOD =>
@@ -202,8 +202,11 @@ fn summarize_folder(
         .collect();
     let report = FolderReport {
         folder: folder.root.display().to_string(),
-        configuration: folder.found.as_ref().map(|config| config.name().to_owned()),
-        faulty: folder.faulty,
+        configuration: folder
+            .config
+            .as_ref()
+            .map(|config| config.name().to_owned()),
+        faulty: folder.is_config_invalid,
         files: inputs.len(),
         unreadable,
         passed: skipped,

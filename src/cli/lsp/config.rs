@@ -17,7 +17,7 @@ pub(super) fn is_config(path: &Path) -> bool {
 }
 
 /// Validates the buffer of a configuration file.
-pub(super) fn diagnostics(
+pub(super) fn diagnose_config(
     path: &Path,
     source: &Source,
     encoding: PositionEncoding,

@@ -27,10 +27,10 @@ use crate::cli::lsp::{config, uris};
 impl LanguageServer<'_> {
     pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {
         let path = uris::to_path(&uri);
-        let folder = self.folder_of(path.as_deref(), &uri);
+        let folder = self.find_or_add_folder(path.as_deref(), &uri);
         // An untitled buffer uses its URI as a name and is analysed alone.
         let name = path.clone().unwrap_or_else(|| uri.as_str().into());
-        let file = self.folders[folder].file(&name, self.environment);
+        let file = self.folders[folder].find_or_add_file(&name, self.environment);
         let mut copies = Vec::new();
         for (index, folder) in self.folders.iter().enumerate() {
             let file = path.as_deref().and_then(|path| folder.find_file(path));
@@ -46,24 +46,25 @@ impl LanguageServer<'_> {
             file,
             copies,
         };
-        self.put(&open.copies, text);
+        self.set_contents(&open.copies, text);
         self.open.insert(open.uri.as_str().to_owned(), open);
     }
 
     /// The innermost workspace folder that contains a file. Otherwise creates an ad hoc folder for
     /// its directory, or for the buffer alone.
-    fn folder_of(&mut self, path: Option<&Path>, uri: &Uri) -> usize {
+    fn find_or_add_folder(&mut self, path: Option<&Path>, uri: &Uri) -> usize {
         let folders = || self.folders.iter().enumerate();
         let find_innermost = |path: &Path| {
-            let searched =
-                folders().filter(|(_, folder)| folder.searched && path.starts_with(&folder.root));
+            let searched = folders()
+                .filter(|(_, folder)| folder.is_workspace && path.starts_with(&folder.root));
             searched.max_by_key(|(_, folder)| folder.depth())
         };
         let root = match path {
             Some(path) => path.parent().map_or_else(PathBuf::new, Into::into),
             None => self.environment.cwd.join(uri.as_str()),
         };
-        let find_ad_hoc = || folders().find(|(_, folder)| !folder.searched && folder.root == root);
+        let find_ad_hoc =
+            || folders().find(|(_, folder)| !folder.is_workspace && folder.root == root);
         match path.and_then(find_innermost).or_else(find_ad_hoc) {
             Some((index, _)) => index,
             None => self.add_folder(&root, false),
@@ -71,7 +72,7 @@ impl LanguageServer<'_> {
     }
 
     /// Updates a document in every folder that loads it.
-    fn put(&mut self, copies: &[(usize, FileId)], text: &str) {
+    fn set_contents(&mut self, copies: &[(usize, FileId)], text: &str) {
         for (folder, file) in copies {
             self.folders[*folder].set_contents(*file, text);
             self.invalidate(*folder);
@@ -86,7 +87,7 @@ impl LanguageServer<'_> {
         let (folder, file, copies) = (open.folder, open.file, open.copies.clone());
         let source = self.folders[folder].sources.get(file);
         let text = features::apply_changes(source, params.content_changes, self.client.encoding);
-        self.put(&copies, text.text());
+        self.set_contents(&copies, text.text());
     }
 
     pub(super) fn close(&mut self, uri: &Uri) {
@@ -103,7 +104,9 @@ impl LanguageServer<'_> {
             self.invalidate(folder);
         }
         // Open context files do not keep an ad hoc folder alive.
-        if !self.folders[open.folder].searched && self.documents_in(open.folder).next().is_none() {
+        if !self.folders[open.folder].is_workspace
+            && self.documents_in(open.folder).next().is_none()
+        {
             self.remove_folder(open.folder);
         }
     }
@@ -117,9 +120,9 @@ impl LanguageServer<'_> {
         let others = |index: &usize| *index != folder;
         let dirty_folders = std::mem::take(&mut self.dirty_folders).into_iter();
         self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
-        let cached = std::mem::take(&mut self.known).into_iter();
+        let cached = std::mem::take(&mut self.cached_findings).into_iter();
         let cached = cached.filter(|(index, _)| others(index));
-        self.known = cached
+        self.cached_findings = cached
             .map(|(index, cached)| (moved(index), cached))
             .collect();
         for open in self.open.values_mut() {
@@ -136,7 +139,7 @@ impl LanguageServer<'_> {
     }
 
     fn invalidate(&mut self, folder: usize) {
-        self.known.remove(&folder);
+        self.cached_findings.remove(&folder);
         self.dirty_folders.insert(folder);
     }
 
@@ -144,12 +147,12 @@ impl LanguageServer<'_> {
     pub(super) fn outcome(&mut self, folder: usize) -> &LintOutcome {
         let files: Vec<FileId> = self.documents_in(folder).map(|open| open.file).collect();
         let (folders, clock) = (&self.folders, self.environment.clock);
-        let cached = self.known.entry(folder).or_insert_with(|| {
+        let cached = self.cached_findings.entry(folder).or_insert_with(|| {
             let now = clock();
             CachedFindings {
-                at: now,
+                computed_at: now,
                 outcome: folders[folder].lint_open_files(&files, now),
-                whole: None,
+                folder_outcome: None,
             }
         });
         &cached.outcome
@@ -158,20 +161,20 @@ impl LanguageServer<'_> {
     /// The reference time for a folder, kept consistent with its cached findings.
     pub(super) fn now(&self, folder: usize) -> Time {
         let now = (self.environment.clock)();
-        match self.known.get(&folder) {
-            Some(cached) if cached.at.day() == now.day() => cached.at,
+        match self.cached_findings.get(&folder) {
+            Some(cached) if cached.computed_at.day() == now.day() => cached.computed_at,
             _ => now,
         }
     }
 
     /// Invalidates findings from an earlier day, since versions may have expired.
     pub(super) fn invalidate_earlier_days(&mut self) {
-        if self.known.is_empty() {
+        if self.cached_findings.is_empty() {
             return;
         }
         let today = (self.environment.clock)().day();
-        let entries = self.known.iter();
-        let old = entries.filter(|(_, cached)| cached.at.day() != today);
+        let entries = self.cached_findings.iter();
+        let old = entries.filter(|(_, cached)| cached.computed_at.day() != today);
         let old: Vec<usize> = old.map(|(folder, _)| *folder).collect();
         self.needs_refresh |= !old.is_empty();
         old.into_iter().for_each(|folder| self.invalidate(folder));
@@ -231,13 +234,13 @@ impl LanguageServer<'_> {
     pub(super) fn diagnostics(&self, open: &OpenDocument) -> Vec<lsp_types::Diagnostic> {
         if let Some(path) = uris::to_path(&open.uri).filter(|path| config::is_config(path)) {
             let source = self.folders[open.folder].sources.get(open.file);
-            return config::diagnostics(&path, source, self.client.encoding);
+            return config::diagnose_config(&path, source, self.client.encoding);
         }
-        let Some(cached) = self.known.get(&open.folder) else {
+        let Some(cached) = self.cached_findings.get(&open.folder) else {
             return Vec::new();
         };
         let sources = &self.folders[open.folder].sources;
-        let uris = self.texts(open.folder);
+        let uris = self.document_uris(open.folder);
         features::diagnostics(
             &cached.outcome.findings,
             open.file,
@@ -247,7 +250,7 @@ impl LanguageServer<'_> {
         )
     }
 
-    pub(super) fn texts(&self, folder: usize) -> ClientDocuments<'_> {
+    pub(super) fn document_uris(&self, folder: usize) -> ClientDocuments<'_> {
         let open = self.documents_in(folder);
         ClientDocuments {
             open: open
@@ -288,8 +291,10 @@ impl LanguageServer<'_> {
             return Vec::new();
         };
         self.outcome(folder);
-        let (Some(open), Some(cached)) = (self.open.get(uri.as_str()), self.known.get(&folder))
-        else {
+        let (Some(open), Some(cached)) = (
+            self.open.get(uri.as_str()),
+            self.cached_findings.get(&folder),
+        ) else {
             return Vec::new();
         };
         let outcome = &cached.outcome;
@@ -299,7 +304,7 @@ impl LanguageServer<'_> {
             .iter()
             .filter(|finding| finding.place.file == open.file);
         let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
-        let uris = self.texts(folder);
+        let uris = self.document_uris(folder);
         let request = ActionRequest {
             range: params.range,
             only: params.context.only.as_deref(),
@@ -313,7 +318,7 @@ impl LanguageServer<'_> {
             fixed: &|| loaded.fixed(open.file, outcome.clone(), now),
             migrated: &|| loaded.migrated(open.file, now),
         };
-        self.view(uri, false, |analysis| {
+        self.with_analysis(uri, false, |analysis| {
             features::actions(&request, &findings, analysis, &rewrites)
         })
         .unwrap_or_default()
@@ -324,7 +329,11 @@ impl LanguageServer<'_> {
 
     /// Opens a rule's documentation in the client.
     pub(super) fn show_page(&mut self, rule: &str) {
-        let Some(uri) = self.pages.uri(rule).filter(|_| self.client.shows_documents) else {
+        let Some(uri) = self
+            .rule_docs
+            .uri(rule)
+            .filter(|_| self.client.shows_documents)
+        else {
             return;
         };
         let external = Some(!uri.as_str().starts_with("file:"));
@@ -337,12 +346,12 @@ impl LanguageServer<'_> {
     }
 
     pub(super) fn links(&self, uri: &Uri) -> Option<Vec<lsp_types::DocumentLink>> {
-        let uris = self.texts(self.open.get(uri.as_str())?.folder);
-        self.view(uri, true, |analysis| features::links(analysis, &uris))
+        let uris = self.document_uris(self.open.get(uri.as_str())?.folder);
+        self.with_analysis(uri, true, |analysis| features::links(analysis, &uris))
     }
 
     /// Analyses an open document, together with the rest of its folder if `whole` is set.
-    pub(super) fn view<T>(
+    pub(super) fn with_analysis<T>(
         &self,
         uri: &Uri,
         whole: bool,
@@ -350,7 +359,7 @@ impl LanguageServer<'_> {
     ) -> Option<T> {
         let open = self.open.get(uri.as_str())?;
         let folder = &self.folders[open.folder];
-        folder.view(
+        folder.with_analysis(
             open.file,
             whole,
             self.client.encoding,
@@ -366,8 +375,8 @@ impl LanguageServer<'_> {
         consume: impl FnOnce(&DocumentAnalysis<'_>, u32, &dyn DocumentUris) -> T,
     ) -> Option<T> {
         let uri = &params.text_document.uri;
-        let uris = self.texts(self.open.get(uri.as_str())?.folder);
-        self.view(uri, true, |analysis| {
+        let uris = self.document_uris(self.open.get(uri.as_str())?.folder);
+        self.with_analysis(uri, true, |analysis| {
             consume(analysis, analysis.positions.byte(params.position), &uris)
         })
     }

@@ -34,7 +34,7 @@ pub(super) struct ServerEnvironment<'a> {
 pub(super) struct LoadedFolder {
     pub root: PathBuf,
     /// Whether all files are loaded, rather than only the open ones.
-    pub searched: bool,
+    pub is_workspace: bool,
     pub sources: Sources,
     /// The folder's files.
     inputs: Vec<InputFile>,
@@ -45,10 +45,10 @@ pub(super) struct LoadedFolder {
     /// The IDs of removed files. Reusing them keeps memory bounded in long sessions.
     unused: Vec<FileId>,
     /// The context paths outside the folder.
-    pub with: BTreeSet<PathBuf>,
-    pub found: Option<LoadedConfig>,
+    pub external_paths: BTreeSet<PathBuf>,
+    pub config: Option<LoadedConfig>,
     /// Whether the configuration file is invalid and ignored.
-    pub faulty: bool,
+    pub is_config_invalid: bool,
     pub settings: Settings,
 }
 
@@ -89,27 +89,27 @@ impl LoadedFolder {
         });
         let mut folder = Self {
             root: root.to_owned(),
-            searched,
+            is_workspace: searched,
             sources: Sources::default(),
             inputs: Vec::new(),
             on_disk: BTreeSet::new(),
             context_inputs: Vec::new(),
             unused: Vec::new(),
-            with: BTreeSet::new(),
-            found: None,
-            faulty,
+            external_paths: BTreeSet::new(),
+            config: None,
+            is_config_invalid: faulty,
             settings: Settings::at(io.now),
         };
         if let Ok(loader) = loader {
             folder.adopt(loader.load_folder(&mut io), environment.args, &mut io);
         }
         // The loader leaves these unset if the feature gates are invalid.
-        let (flags, config) = (&environment.args.settings, folder.found.as_ref());
+        let (flags, config) = (&environment.args.settings, folder.config.as_ref());
         folder.settings.provider_rules = settings::provider_rules(&flags.provider, config);
         folder.settings.level = settings::minimum_severity(flags, config);
         folder.settings.silences = true;
         folder.settings.preview = environment.args.preview.enabled();
-        folder.update_settings(environment);
+        folder.update_rule_selection(environment);
         (folder, String::from_utf8_lossy(&warnings).into_owned())
     }
 
@@ -119,13 +119,13 @@ impl LoadedFolder {
             io.complain(&failure.to_string());
         }
         let with = loaded.reader.configured_context_paths(&io.cwd).into_iter();
-        self.with = with
+        self.external_paths = with
             .chain(args.settings.context.with.iter().cloned())
             .chain(loaded.reader.exports().paths().iter().cloned())
             .map(|path| normalize_path(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
             .collect();
-        self.found = loaded.reader.config().cloned();
+        self.config = loaded.reader.config().cloned();
         self.settings = loaded.settings;
         (self.sources, self.inputs, self.context_inputs) =
             (loaded.sources, loaded.primary, loaded.context);
@@ -137,8 +137,8 @@ impl LoadedFolder {
     }
 
     /// Recomputes the rule selection after files were added or removed.
-    fn update_settings(&mut self, environment: ServerEnvironment<'_>) {
-        let (flags, config) = (&environment.args.settings, self.found.as_ref());
+    fn update_rule_selection(&mut self, environment: ServerEnvironment<'_>) {
+        let (flags, config) = (&environment.args.settings, self.config.as_ref());
         let inputs = self.inputs().concat();
         self.settings.choice =
             settings::build_rule_selection(flags, config, &inputs, &self.sources, &self.root);
@@ -190,7 +190,11 @@ impl LoadedFolder {
     }
 
     /// Looks up a file, adding it as an empty one if needed.
-    pub(crate) fn file(&mut self, path: &Path, environment: ServerEnvironment<'_>) -> FileId {
+    pub(crate) fn find_or_add_file(
+        &mut self,
+        path: &Path,
+        environment: ServerEnvironment<'_>,
+    ) -> FileId {
         if let Some(file) = self.find_file(path) {
             return file;
         }
@@ -209,7 +213,7 @@ impl LoadedFolder {
             None => self.sources.add(source),
         };
         self.inputs.push(InputFile { file, fault: None });
-        self.update_settings(environment);
+        self.update_rule_selection(environment);
         file
     }
 
@@ -241,14 +245,14 @@ impl LoadedFolder {
                 self.on_disk.remove(&file);
                 self.sources.reuse(file, Source::new("", ""));
                 self.unused.push(file);
-                self.update_settings(environment);
+                self.update_rule_selection(environment);
             }
         }
     }
 
     /// The number of files, bytes, file IDs and saved files, for leak tests.
     #[cfg(test)]
-    pub(crate) fn kept(&self) -> [usize; 4] {
+    pub(crate) fn measure_sizes(&self) -> [usize; 4] {
         let texts = self.inputs.len() + self.context_inputs.len();
         let bytes = self.sources.iter().map(|(_, source)| source.text().len());
         let places = self.sources.len();
@@ -316,7 +320,7 @@ impl LoadedFolder {
     }
 
     /// Analyses one file, together with the rest of the folder if `whole` is set.
-    pub(crate) fn view<T>(
+    pub(crate) fn with_analysis<T>(
         &self,
         file: FileId,
         whole: bool,

@@ -69,7 +69,7 @@ fn request_id(id: NumberOrString) -> RequestId {
 ///
 /// # Errors
 /// Fails if the input cannot be read.
-pub(super) fn read(reader: &mut impl BufRead) -> io::Result<Option<IncomingFrame>> {
+pub(super) fn read_frame(reader: &mut impl BufRead) -> io::Result<Option<IncomingFrame>> {
     let length = match read_headers(reader)? {
         None => return Ok(None),
         Some(Err(reason)) => return Ok(Some(IncomingFrame::Broken(reason.to_string()))),

@@ -59,7 +59,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     // Never joined: a blocking read on stdin cannot be interrupted.
     let reading = thread::Builder::new().spawn(move || {
         let mut stdin = BufReader::new(io::stdin());
-        while let Ok(Some(message)) = framing::read(&mut stdin) {
+        while let Ok(Some(message)) = framing::read_frame(&mut stdin) {
             if incoming.send(message).is_err() {
                 break;
             }
@@ -82,7 +82,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
                 Ok(message) => queue.push_back(message),
                 Err(RecvTimeoutError::Timeout) => {
                     server.publish_diagnostics();
-                    send(server.outgoing(), stdout)?;
+                    send_messages(server.take_outgoing(), stdout)?;
                     continue;
                 }
                 // The input ended without `exit`, so the client has crashed.
@@ -108,14 +108,14 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
                 LoopControl::Next
             }
         };
-        send(server.outgoing(), stdout)?;
+        send_messages(server.take_outgoing(), stdout)?;
         if let LoopControl::End { in_order } = control {
             return Ok(Exit::from_findings(!in_order));
         }
     }
 }
 
-fn send(messages: Vec<Message>, writer: &mut dyn Write) -> io::Result<()> {
+fn send_messages(messages: Vec<Message>, writer: &mut dyn Write) -> io::Result<()> {
     for message in messages {
         let mut writer = &mut *writer;
         message.write(&mut writer)?;

@@ -55,11 +55,11 @@ pub(super) struct OpenDocument {
 /// The cached findings of a folder.
 pub(super) struct CachedFindings {
     /// The time at which they were computed.
-    pub at: Time,
+    pub computed_at: Time,
     /// The findings in open documents.
     pub outcome: LintOutcome,
     /// The findings in all files, computed on request.
-    pub whole: Option<LintOutcome>,
+    pub folder_outcome: Option<LintOutcome>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -82,14 +82,14 @@ pub(super) struct LanguageServer<'a> {
     settings_request: Option<RequestId>,
     /// The watched paths outside the workspace.
     pub watched: BTreeSet<PathBuf>,
-    pub pages: RuleDocFiles,
+    pub rule_docs: RuleDocFiles,
     pub folders: Vec<LoadedFolder>,
     /// The open documents, by URI.
     pub open: BTreeMap<String, OpenDocument>,
     /// The folders whose diagnostics need to be published.
     pub dirty_folders: BTreeSet<usize>,
     /// The findings by folder, valid until a file or the date changes.
-    pub known: BTreeMap<usize, CachedFindings>,
+    pub cached_findings: BTreeMap<usize, CachedFindings>,
     /// Whether files or settings changed. The folders are reloaded once, before the next response.
     stale: bool,
     /// Whether findings may have changed without an edit.
@@ -142,11 +142,11 @@ impl<'a> LanguageServer<'a> {
             options: HintOptions::default(),
             settings_request: None,
             watched: BTreeSet::new(),
-            pages: RuleDocFiles::default(),
+            rule_docs: RuleDocFiles::default(),
             folders: Vec::new(),
             open: BTreeMap::new(),
             dirty_folders: BTreeSet::new(),
-            known: BTreeMap::new(),
+            cached_findings: BTreeMap::new(),
             stale: false,
             needs_refresh: false,
             #[cfg(test)]
@@ -163,7 +163,7 @@ impl<'a> LanguageServer<'a> {
     }
 
     /// Takes the queued messages for the client.
-    pub(crate) fn outgoing(&mut self) -> Vec<Message> {
+    pub(crate) fn take_outgoing(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.outgoing)
     }
 
@@ -356,11 +356,11 @@ impl<'a> LanguageServer<'a> {
         match request.method.as_str() {
             requests::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
-                to_response(self.view(&params.text_document.uri, false, features::symbols))
+                to_response(self.with_analysis(&params.text_document.uri, false, features::symbols))
             }
             requests::FoldingRangeRequest::METHOD => {
                 let params: FoldingRangeParams = parse_params(request.params)?;
-                to_response(self.view(&params.text_document.uri, false, features::folds))
+                to_response(self.with_analysis(&params.text_document.uri, false, features::folds))
             }
             requests::DocumentLinkRequest::METHOD => {
                 let params: DocumentLinkParams = parse_params(request.params)?;
@@ -369,7 +369,7 @@ impl<'a> LanguageServer<'a> {
             requests::DocumentLinkResolve::METHOD => {
                 let mut link: DocumentLink = parse_params(request.params)?;
                 if let Some(rule) = link.data.as_ref().and_then(Json::as_str) {
-                    link.target = self.pages.uri(rule);
+                    link.target = self.rule_docs.uri(rule);
                 }
                 to_response(link)
             }
@@ -377,8 +377,9 @@ impl<'a> LanguageServer<'a> {
                 let params: InlayHintParams = parse_params(request.params)?;
                 let uri = params.text_document.uri;
                 // Hints for Shoots need their profiles from other files.
-                let has_shoots = self.view(&uri, false, features::has_shoots) == Some(true);
-                to_response(self.view(&uri, has_shoots, |analysis| {
+                let has_shoots =
+                    self.with_analysis(&uri, false, features::has_shoots) == Some(true);
+                to_response(self.with_analysis(&uri, has_shoots, |analysis| {
                     features::hints(analysis, params.range, self.options)
                 }))
             }
@@ -387,13 +388,15 @@ impl<'a> LanguageServer<'a> {
                 if !self.options.uses {
                     return to_response(Vec::<CodeLens>::new());
                 }
-                to_response(self.view(&params.text_document.uri, true, features::lenses))
+                to_response(self.with_analysis(&params.text_document.uri, true, features::lenses))
             }
             requests::SelectionRangeRequest::METHOD => {
                 let params: SelectionRangeParams = parse_params(request.params)?;
-                to_response(self.view(&params.text_document.uri, false, |analysis| {
-                    features::selections(analysis, &params.positions)
-                }))
+                to_response(
+                    self.with_analysis(&params.text_document.uri, false, |analysis| {
+                        features::selections(analysis, &params.positions)
+                    }),
+                )
             }
             method => Err((
                 ErrorCode::MethodNotFound,
@@ -434,10 +437,10 @@ impl<'a> LanguageServer<'a> {
                 if let Ok(params) =
                     parse_params::<DidChangeWorkspaceFoldersParams>(notification.params)
                 {
-                    let removed: Vec<PathBuf> = paths(&params.event.removed);
+                    let removed: Vec<PathBuf> = to_folder_paths(&params.event.removed);
                     let mut roots = self.workspace_roots();
                     roots.retain(|root| !removed.contains(root));
-                    roots.extend(paths(&params.event.added));
+                    roots.extend(to_folder_paths(&params.event.added));
                     self.set_folders(&roots);
                 }
             }
@@ -445,7 +448,8 @@ impl<'a> LanguageServer<'a> {
                 let params = parse_params::<DidChangeWatchedFilesParams>(notification.params);
                 let is_known = |params: DidChangeWatchedFilesParams| {
                     let changes = &params.changes;
-                    !changes.is_empty() && changes.iter().all(|change| self.is_known(change))
+                    !changes.is_empty()
+                        && changes.iter().all(|change| self.is_already_loaded(change))
                 };
                 self.stale |= !params.is_ok_and(is_known);
             }
@@ -517,7 +521,7 @@ impl<'a> LanguageServer<'a> {
 
     /// The roots of all folders except the ad hoc ones.
     fn workspace_roots(&self) -> Vec<PathBuf> {
-        let folders = self.folders.iter().filter(|folder| folder.searched);
+        let folders = self.folders.iter().filter(|folder| folder.is_workspace);
         folders.map(|folder| folder.root.clone()).collect()
     }
 
@@ -530,7 +534,7 @@ impl<'a> LanguageServer<'a> {
         let texts: Vec<(Uri, i32, String)> = self.open.values().filter_map(text_of).collect();
         self.folders.clear();
         self.open.clear();
-        self.known.clear();
+        self.cached_findings.clear();
         self.stale = false;
         #[cfg(test)]
         {
@@ -564,7 +568,7 @@ fn to_response(result: impl Serialize) -> RequestResult {
     serde_json::to_value(result).map_err(|error| (ErrorCode::InternalError, error.to_string()))
 }
 
-fn paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
+fn to_folder_paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
     folders
         .iter()
         .filter_map(|folder| uris::to_path(&folder.uri))

@@ -71,7 +71,7 @@ impl LanguageServer<'_> {
     }
 
     /// Whether a file event needs no reload, such as when an open document is saved.
-    pub(super) fn is_known(&self, change: &FileEvent) -> bool {
+    pub(super) fn is_already_loaded(&self, change: &FileEvent) -> bool {
         let Some(path) = uris::to_path(&change.uri) else {
             return false;
         };
@@ -114,7 +114,9 @@ impl LanguageServer<'_> {
             return;
         }
         let folders = self.folders.iter();
-        let paths: BTreeSet<PathBuf> = folders.flat_map(|folder| folder.with.clone()).collect();
+        let paths: BTreeSet<PathBuf> = folders
+            .flat_map(|folder| folder.external_paths.clone())
+            .collect();
         if paths == self.watched {
             return;
         }

@@ -52,7 +52,7 @@ impl<'a> TestClient<'a> {
         let method = method.to_owned();
         let message = Message::Notification(Notification { method, params });
         self.server.handle_message(message, |_| false);
-        self.server.outgoing();
+        self.server.take_outgoing();
     }
 
     fn ask(&mut self, method: &str, params: Json) {
@@ -70,7 +70,7 @@ impl<'a> TestClient<'a> {
         self.server.handle_message(message, |_| false);
         let answer = self
             .server
-            .outgoing()
+            .take_outgoing()
             .into_iter()
             .find_map(|message| match message {
                 Message::Response(response) => Some(response),
@@ -109,7 +109,7 @@ impl<'a> TestClient<'a> {
         let mut kept = vec![
             server.open.len(),
             server.dirty_folders.len(),
-            server.known.len(),
+            server.cached_findings.len(),
             server.warnings.len(),
             server.outgoing.len(),
             server.folders.len(),
@@ -118,7 +118,7 @@ impl<'a> TestClient<'a> {
             server
                 .folders
                 .iter()
-                .flat_map(super::folder::LoadedFolder::kept),
+                .flat_map(super::folder::LoadedFolder::measure_sizes),
         );
         kept
     }
@@ -148,7 +148,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
         }
     }
     editor.server.publish_diagnostics();
-    editor.server.outgoing();
+    editor.server.take_outgoing();
     let (uri, _) = &texts[round % texts.len()];
     let position = json!({"line": 3, "character": 4});
     let document = json!({"uri": uri});
@@ -173,7 +173,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
         );
     }
     editor.server.publish_diagnostics();
-    editor.server.outgoing();
+    editor.server.take_outgoing();
 }
 
 #[test]
@@ -374,7 +374,12 @@ fn findings_are_cached_until_the_date_changes() {
             "textDocument/inlayHint",
             json!({"textDocument": document, "range": range}),
         );
-        let at = editor.server.known.values().map(|known| known.at).max();
+        let at = editor
+            .server
+            .cached_findings
+            .values()
+            .map(|known| known.computed_at)
+            .max();
         assert!(hints.error.is_none());
         answers.push((found.result, at, editor.server.now(1)));
     }
@@ -460,7 +465,7 @@ fn a_panic_fails_only_one_request() {
             assert_eq!(code, Some(ErrorCode::InternalError as i32), "{method}");
         }
         editor.server.publish_diagnostics();
-        let warnings = editor.server.outgoing();
+        let warnings = editor.server.take_outgoing();
         let logs = |message: &Message| matches!(message, Message::Notification(message) if message.method == "window/logMessage");
         assert!(
             !warnings.is_empty() && warnings.iter().all(logs),

@@ -31,16 +31,16 @@ impl LanguageServer<'_> {
             }
             let id = result_id_for(&diagnostics);
             items.push(if before == Some(&id) {
-                unchanged(uri, version, id)
+                build_unchanged_report(uri, version, id)
             } else {
-                full(uri, version, diagnostics, id)
+                build_full_report(uri, version, diagnostics, id)
             });
         }
         // Clear the diagnostics of deleted files.
         let empty_id = result_id_for(&[]);
         previous_ids.retain(|_, id| *id != empty_id);
         for uri in previous_ids.into_keys().filter_map(|uri| uri.parse().ok()) {
-            items.push(full(uri, None, Vec::new(), empty_id.clone()));
+            items.push(build_full_report(uri, None, Vec::new(), empty_id.clone()));
         }
         WorkspaceDiagnosticReport { items }
     }
@@ -50,21 +50,21 @@ impl LanguageServer<'_> {
         let mut reports: BTreeMap<String, (Uri, Option<i64>, Vec<Diagnostic>)> = BTreeMap::new();
         for folder in 0..self.folders.len() {
             self.outcome(folder);
-            if !self.folders[folder].searched {
+            if !self.folders[folder].is_workspace {
                 continue;
             }
             let folders = &self.folders;
-            let Some(cached) = self.known.get_mut(&folder) else {
+            let Some(cached) = self.cached_findings.get_mut(&folder) else {
                 continue;
             };
-            let lint_folder = || folders[folder].lint_all_files(cached.at);
-            let whole = cached.whole.get_or_insert_with(lint_folder);
+            let lint_folder = || folders[folder].lint_all_files(cached.computed_at);
+            let whole = cached.folder_outcome.get_or_insert_with(lint_folder);
             let mut by_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
             for finding in &whole.findings {
                 let items = by_file.entry(finding.place.file).or_default();
                 items.push(finding.clone());
             }
-            let (loaded, uris) = (&self.folders[folder], self.texts(folder));
+            let (loaded, uris) = (&self.folders[folder], self.document_uris(folder));
             let encoding = self.client.encoding;
             for file in loaded.files() {
                 let Some(uri) = uris.uri(file) else {
@@ -87,7 +87,7 @@ impl LanguageServer<'_> {
     }
 }
 
-fn full(
+fn build_full_report(
     uri: Uri,
     version: Option<i64>,
     items: Vec<Diagnostic>,
@@ -103,7 +103,7 @@ fn full(
     })
 }
 
-fn unchanged(
+fn build_unchanged_report(
     uri: Uri,
     version: Option<i64>,
     result_id: String,

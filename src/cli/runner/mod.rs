@@ -229,7 +229,7 @@ impl LoadedInputs<'_> {
             baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
         {
             let limit = request.options.max_file_size;
-            self.settings.baseline = Some(baseline::load(
+            self.settings.baseline = Some(baseline::load_baseline(
                 &path,
                 &inputs,
                 limit,

@@ -70,7 +70,7 @@ pub(super) fn is_collection(tree: &Tree<'_>, node: NodeId) -> bool {
 }
 
 /// Returns the identity of each item that has one, with its index.
-pub(super) fn identities<'t>(tree: &'t Tree<'t>, list: NodeId) -> Vec<(Identity<'t>, usize)> {
+pub(super) fn identify_items<'t>(tree: &'t Tree<'t>, list: NodeId) -> Vec<(Identity<'t>, usize)> {
     let mut counts: HashMap<&str, usize> = HashMap::new();
     let identify = |(index, item): (usize, &NodeId)| {
         let name = tree.key(identity_node(tree, *item)?);
@@ -203,7 +203,7 @@ impl<'t> Comparison<'t, '_> {
     fn compare_lists(&mut self, old: NodeId, new: NodeId, is_unordered: bool) -> bool {
         let (current, intended) = (self.current, self.intended.tree);
         let (old_items, new_items) = (current.items(old), intended.items(new));
-        let (old_names, new_names) = (identities(current, old), identities(intended, new));
+        let (old_names, new_names) = (identify_items(current, old), identify_items(intended, new));
         if (old_names.len(), new_names.len()) != (old_items.len(), new_items.len()) {
             let mut pairs = old_items.iter().zip(new_items).enumerate();
             return old_items.len() == new_items.len()

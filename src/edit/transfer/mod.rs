@@ -161,7 +161,7 @@ impl Transfer<'_> {
                 Some((
                     origin,
                     document.file,
-                    rewrite::edit(change, document, origin.node)?,
+                    rewrite::build_edit(change, document, origin.node)?,
                 ))
             });
             let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
@@ -171,7 +171,7 @@ impl Transfer<'_> {
             // A change that overlaps another, or shares its origin, waits for the next round.
             if !file_edits
                 .iter()
-                .any(|other| overlap(other.span, edit.span))
+                .any(|other| edits_overlap(other.span, edit.span))
                 && targets.insert((origin.document, origin.node, change.member.as_str()))
             {
                 file_edits.push(edit);
@@ -221,7 +221,7 @@ impl Transfer<'_> {
 }
 
 /// Insertions at the same offset are concatenated, so they do not overlap.
-fn overlap(left: Span, right: Span) -> bool {
+fn edits_overlap(left: Span, right: Span) -> bool {
     spans_conflict(left, right) && !(left.is_empty() && right.is_empty())
 }
 

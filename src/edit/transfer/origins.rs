@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use super::changes::{Change, Identity, Operation, Step, identities, identity_node, is_collection};
+use super::changes::{
+    Change, Identity, Operation, Step, identify_items, identity_node, is_collection,
+};
 use crate::analysis::embedded::string_field;
 use crate::base::source::FileId;
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree, TreeStep, YamlDocument};
@@ -98,12 +100,12 @@ pub(super) struct Origin {
 
 /// Returns the source's counterparts of list items, with their indices. Helm values may hold a list
 /// as a map from names to items.
-pub(super) fn members<'t>(
+pub(super) fn index_members<'t>(
     tree: &'t Tree<'t>,
     collection: NodeId,
 ) -> BTreeMap<Identity<'t>, (usize, NodeId)> {
     let items = tree.items(collection);
-    let listed = identities(tree, collection).into_iter();
+    let listed = identify_items(tree, collection).into_iter();
     let keyed = tree.entries(collection).enumerate();
     listed
         .map(|(name, index)| (name, (index, items[index])))
@@ -112,7 +114,7 @@ pub(super) fn members<'t>(
 }
 
 /// Returns the share of a node's content that `other` has in the same place, from 0 to 1.
-pub(super) fn similarity(
+pub(super) fn compute_similarity(
     (tree, node): (&Tree<'_>, NodeId),
     (other_tree, other): (&Tree<'_>, NodeId),
 ) -> f64 {
@@ -125,11 +127,11 @@ pub(super) fn similarity(
             })
             .collect(),
         NodeValue::Sequence => {
-            let (items, named) = (tree.items(node), members(other_tree, other));
+            let (items, named) = (tree.items(node), index_members(other_tree, other));
             let mut counterparts: Vec<_> = (0..items.len())
                 .map(|index| other_tree.items(other).get(index).copied())
                 .collect();
-            for (name, index) in identities(tree, node) {
+            for (name, index) in identify_items(tree, node) {
                 counterparts[index] = named.get(&name).map(|(_, item)| *item);
             }
             items.iter().copied().zip(counterparts).collect()
@@ -140,7 +142,7 @@ pub(super) fn similarity(
     for (child, counterpart) in pairs {
         // A counterpart with different content is better than none.
         sum += counterpart.map_or(0.0, |counterpart| {
-            0.25 + 0.75 * similarity((tree, child), (other_tree, counterpart))
+            0.25 + 0.75 * compute_similarity((tree, child), (other_tree, counterpart))
         });
         count += 1.0;
     }
@@ -167,7 +169,7 @@ impl<'t> OriginIndex<'t> {
             let tree = document.tree();
             let collections = tree.ids().filter(|node| is_collection(tree, *node));
             for node in collections.filter(|node| tree.target(*node) == *node) {
-                for ((name, _), (_, member)) in members(tree, node) {
+                for ((name, _), (_, member)) in index_members(tree, node) {
                     containers.entry(name).or_default().push((number, node));
                     if tree.value(member) == NodeValue::Mapping {
                         items.entry(name).or_default().push((number, member));
@@ -198,7 +200,7 @@ impl<'t> OriginIndex<'t> {
     pub(crate) fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
         let mut ancestors = change.ancestors.clone();
         if let (Operation::Delete(name), Some((_, list))) = (&change.operation, ancestors.last()) {
-            let (_, item) = *members(change.current, *list).get(name)?;
+            let (_, item) = *index_members(change.current, *list).get(name)?;
             ancestors.push((Step::Item(*name), item));
         }
         let mut depths = (1..=ancestors.len()).rev();
@@ -226,15 +228,15 @@ impl<'t> OriginIndex<'t> {
         }
         for parent in self.rank(tree, parents).into_iter().rev() {
             let source = self.documents[parent.document].tree();
-            let child = follow(source, parent.node, step).map(|child| source.target(child));
+            let child = follow_step(source, parent.node, step).map(|child| source.target(child));
             if let Some(child) = child.filter(|child| is_collection(source, *child)) {
                 inherited.insert((parent.document, child), parent.score * PARENT_WEIGHT);
             }
         }
-        let labels = labels(tree, ancestors);
+        let labels = collect_labels(tree, ancestors);
         let score = |((document, candidate), inherited): ((usize, NodeId), f64)| {
             let source = self.documents[document].tree();
-            let own_score = similarity((tree, node), (source, candidate));
+            let own_score = compute_similarity((tree, node), (source, candidate));
             Origin {
                 document,
                 node: candidate,
@@ -253,7 +255,7 @@ impl<'t> OriginIndex<'t> {
         let (index, names) = match step {
             Step::Item((name, _)) => (&self.items, vec![name]),
             _ => {
-                let names = members(tree, node).into_keys().map(|(name, _)| name);
+                let names = index_members(tree, node).into_keys().map(|(name, _)| name);
                 (&self.containers, names.collect())
             }
         };
@@ -262,7 +264,7 @@ impl<'t> OriginIndex<'t> {
     }
 }
 
-fn follow(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
+fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
     match step {
         Step::Root => None,
         Step::Key(key) => tree.get(parent, key).map(|entry| entry.value),
@@ -280,7 +282,7 @@ fn follow(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
 }
 
 /// Returns the object's name, and the keys and names on the way to a rendered collection.
-fn labels<'t>(tree: &'t Tree<'_>, ancestors: &[(Step<'t>, NodeId)]) -> Vec<&'t str> {
+fn collect_labels<'t>(tree: &'t Tree<'_>, ancestors: &[(Step<'t>, NodeId)]) -> Vec<&'t str> {
     let label = |(step, node): &(Step<'t>, NodeId)| match *step {
         Step::Root => string_field(tree, tree.get(*node, "metadata")?.value, "name"),
         Step::Key(name) | Step::Item((name, _)) => Some(name),

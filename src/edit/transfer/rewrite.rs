@@ -1,7 +1,7 @@
 //! Makes a change in a source collection, in the style of that file.
 
-use super::changes::{Change, Identity, Operation, identities, identity_node, is_collection};
-use super::origins::{SourceDocument, members, similarity};
+use super::changes::{Change, Identity, Operation, identify_items, identity_node, is_collection};
+use super::origins::{SourceDocument, compute_similarity, index_members};
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
@@ -11,7 +11,7 @@ use crate::edit::layout::SourceLayout;
 use crate::edit::scalar::quote_like;
 
 /// Returns the edit that makes `change` in the collection `origin`, if it has a suitable shape.
-pub(super) fn edit(
+pub(super) fn build_edit(
     change: &Change<'_>,
     document: &SourceDocument<'_>,
     origin: NodeId,
@@ -27,7 +27,7 @@ pub(super) fn edit(
         Operation::Delete(name) => match layout.tree.value(origin) {
             NodeValue::Mapping => remove_entry(layout, origin, name.0)?,
             _ => {
-                let (_, item) = *members(layout.tree, origin).get(&name)?;
+                let (_, item) = *index_members(layout.tree, origin).get(&name)?;
                 Edit::deletion(layout.item_removal_span(origin, item)?)
             }
         },
@@ -82,8 +82,8 @@ fn set_entry(
         enclosing_list(tree, map),
         enclosing_list(new_tree, intended_map),
     ) {
-        let remaining = members(new_tree, new_list);
-        for (name, index) in identities(tree, list) {
+        let remaining = index_members(new_tree, new_list);
+        for (name, index) in identify_items(tree, list) {
             if !remaining.contains_key(&name) {
                 let item = tree.items(list)[index];
                 builder.moved_entries.extend(layout.pairs(item));
@@ -147,12 +147,18 @@ impl FragmentBuilder<'_> {
         let tree = self.intended.tree;
         if !is_collection(tree, node) {
             let value = Fragment::Flow(tree.to_json(node));
-            return FragmentItem { lead: None, value };
+            return FragmentItem {
+                comment_source: None,
+                value,
+            };
         }
         if tree.value(node) == NodeValue::Sequence {
             let items = tree.items(node).iter().map(|item| self.build_item(*item));
             let value = Fragment::List(items.collect()).flow_if(self.intended.is_flow(node));
-            return FragmentItem { lead: None, value };
+            return FragmentItem {
+                comment_source: None,
+                value,
+            };
         }
         if let Some(item) = self
             .moved_maps
@@ -173,7 +179,10 @@ impl FragmentBuilder<'_> {
             }
         });
         let value = Fragment::Map(entries.collect()).flow_if(is_flow);
-        FragmentItem { lead: None, value }
+        FragmentItem {
+            comment_source: None,
+            value,
+        }
     }
 
     /// Reuses a source map that has all entries of the intended one.
@@ -184,7 +193,7 @@ impl FragmentBuilder<'_> {
             .map(|(key, value)| FragmentEntry::Kept(key, value))
             .collect();
         (kept.len() == self.intended.tree.entries(intended).count()).then(|| FragmentItem {
-            lead: Some(source),
+            comment_source: Some(source),
             value: Fragment::Map(kept).flow_if(self.source.is_flow(source)),
         })
     }
@@ -206,13 +215,13 @@ fn insert_item(
     (list, index): (NodeId, usize),
 ) -> Option<Edit> {
     let (tree, intended) = (layout.tree, change.intended.tree);
-    let (new_names, new_item) = (identities(intended, list), intended.items(list)[index]);
+    let (new_names, new_item) = (identify_items(intended, list), intended.items(list)[index]);
     let (name, _) = new_names[index].0;
-    let source = members(tree, origin);
-    let rendered = members(change.current, change.ancestors.last()?.1);
+    let source = index_members(tree, origin);
+    let rendered = index_members(change.current, change.ancestors.last()?.1);
     let scored = new_names.iter().filter_map(|(sibling, position)| {
         let counterpart = (change.current, rendered.get(sibling)?.1);
-        let score = similarity((intended, new_item), counterpart);
+        let score = compute_similarity((intended, new_item), counterpart);
         Some((score, position.abs_diff(index), *source.get(sibling)?))
     });
     let (.., (template_index, template)) =

@@ -10,7 +10,7 @@ use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 /// Returns the architecture of a machine type: the `architecture` capability if it has exactly one
 /// value after defaulting, otherwise the legacy field.
 #[must_use]
-pub fn of_machine_type<'t>(
+pub fn resolve_for_machine_type<'t>(
     machine_type: &MachineType<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Option<&'t str> {
@@ -24,18 +24,18 @@ pub fn of_machine_type<'t>(
 /// flavors supports every defined architecture. Otherwise the flavors determine the result, with
 /// the legacy list as a fallback.
 #[must_use]
-pub fn of_version<'t>(
+pub fn list_for_version<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<&'t str> {
     let from_flavors = if version.capability_flavors.is_empty() {
-        once_each(vocabulary.architectures())
+        distinct_names(vocabulary.architectures())
     } else {
         let named = named_by_flavors(version).into_iter();
         named.map(|name| name.value).collect()
     };
     if from_flavors.is_empty() {
-        once_each(version.architectures.iter())
+        distinct_names(version.architectures.iter())
     } else {
         from_flavors
     }
@@ -45,19 +45,19 @@ pub fn of_version<'t>(
 /// architectures if it has no flavors. The result is in source order, whereas the API server's
 /// order is unspecified.
 #[must_use]
-pub fn of_flavors<'t>(
+pub fn list_for_flavors<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<Spanned<&'t str>> {
     if version.capability_flavors.is_empty() {
-        return spanned_once_each(vocabulary.architectures());
+        return distinct_spanned(vocabulary.architectures());
     }
     let defaulted = |flavor| {
         vocabulary
             .defaulted(flavor, ARCHITECTURE)
             .unwrap_or_default()
     };
-    spanned_once_each(
+    distinct_spanned(
         version
             .capability_flavors
             .iter()
@@ -68,7 +68,7 @@ pub fn of_flavors<'t>(
 /// Returns the distinct architectures that a version's flavors list explicitly, in source order.
 #[must_use]
 pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'t str>> {
-    spanned_once_each(
+    distinct_spanned(
         version
             .capability_flavors
             .iter()
@@ -76,7 +76,7 @@ pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'
     )
 }
 
-fn spanned_once_each<'a, 't: 'a>(
+fn distinct_spanned<'a, 't: 'a>(
     values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
 ) -> Vec<Spanned<&'t str>> {
     let mut seen = BTreeSet::new();
@@ -87,9 +87,17 @@ fn spanned_once_each<'a, 't: 'a>(
         .collect()
 }
 
-fn once_each<'a, 't: 'a>(values: impl IntoIterator<Item = &'a Spanned<&'t str>>) -> Vec<&'t str> {
-    spanned_once_each(values)
+fn distinct_names<'a, 't: 'a>(
+    values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
+) -> Vec<&'t str> {
+    distinct_spanned(values)
         .into_iter()
         .map(|value| value.value)
         .collect()
 }
+
+#[doc(hidden)]
+pub use self::{
+    list_for_flavors as of_flavors, list_for_version as of_version,
+    resolve_for_machine_type as of_machine_type,
+};

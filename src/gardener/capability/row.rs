@@ -17,7 +17,7 @@ pub struct BitLayout<'t> {
     /// A mask with the bit of every value set.
     all: Vec<u64>,
     /// The bits of a flavor that omits every capability.
-    bare: Vec<u64>,
+    flavor_defaults: Vec<u64>,
 }
 
 /// The bits of one capability.
@@ -114,7 +114,7 @@ impl<'t> BitLayout<'t> {
             }
             let mut masks: Vec<(usize, u64)> = Vec::new();
             for position in bit..bit + values.len() {
-                let (word, mask) = place(position);
+                let (word, mask) = locate_bit(position);
                 match masks.last_mut() {
                     Some((last, bits)) if *last == word => *bits |= mask,
                     _ => masks.push((word, mask)),
@@ -144,7 +144,7 @@ impl<'t> BitLayout<'t> {
                 bare[*word] &= !mask;
             }
             if let Some(position) = column.positions.get(default) {
-                let (word, mask) = place(column.first_bit + position);
+                let (word, mask) = locate_bit(column.first_bit + position);
                 bare[word] |= mask;
             }
         }
@@ -152,7 +152,7 @@ impl<'t> BitLayout<'t> {
             columns,
             positions,
             all,
-            bare,
+            flavor_defaults: bare,
         }
     }
 
@@ -188,16 +188,16 @@ impl<'t> BitLayout<'t> {
     /// Encodes a flavor, applying defaults.
     #[must_use]
     pub fn row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        self.filled(self.bare.clone(), capabilities)
+        self.encode(self.flavor_defaults.clone(), capabilities)
     }
 
     /// Encodes a machine type or worker pool. Omitted capabilities are unrestricted.
     #[must_use]
     pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        self.filled(self.all.clone(), capabilities)
+        self.encode(self.all.clone(), capabilities)
     }
 
-    fn filled(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
+    fn encode(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
         let mut row = CapabilityRow {
             known,
             unknown: Vec::new(),
@@ -218,7 +218,7 @@ impl<'t> BitLayout<'t> {
             }
             for value in written.values.iter() {
                 if let Some(position) = column.positions.get(value.value) {
-                    let (word, mask) = place(column.first_bit + position);
+                    let (word, mask) = locate_bit(column.first_bit + position);
                     row.known[word] |= mask;
                 } else {
                     row.unknown.push((index, value.value));
@@ -233,7 +233,7 @@ impl<'t> BitLayout<'t> {
     /// Whether two rows share a value in every capability.
     #[must_use]
     pub fn compatible(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> bool {
-        (0..self.columns.len()).all(|capability| self.shares(capability, &[a, b]))
+        (0..self.columns.len()).all(|capability| self.has_common_value(capability, &[a, b]))
     }
 
     /// Returns the indices of the capabilities in which no value is shared by all rows. This can
@@ -241,7 +241,7 @@ impl<'t> BitLayout<'t> {
     #[must_use]
     pub fn clashes(&self, rows: &[&CapabilityRow<'t>]) -> Vec<usize> {
         (0..self.columns.len())
-            .filter(|capability| !self.shares(*capability, rows))
+            .filter(|capability| !self.has_common_value(*capability, rows))
             .collect()
     }
 
@@ -277,7 +277,7 @@ impl<'t> BitLayout<'t> {
             .map(|(_, bit)| bit)
     }
 
-    fn shares(&self, capability: usize, rows: &[&CapabilityRow<'t>]) -> bool {
+    fn has_common_value(&self, capability: usize, rows: &[&CapabilityRow<'t>]) -> bool {
         let Some((first, rest)) = rows.split_first() else {
             return true;
         };
@@ -296,7 +296,7 @@ impl CapabilityRow<'_> {
     /// Whether a bit is set.
     #[must_use]
     pub fn has(&self, bit: usize) -> bool {
-        let (word, mask) = place(bit);
+        let (word, mask) = locate_bit(bit);
         self.known.get(word).is_some_and(|bits| bits & mask != 0)
     }
 
@@ -325,6 +325,6 @@ impl CapabilityRow<'_> {
 }
 
 /// Returns the word index and mask of a bit. Bit 0 is the highest bit of the first word.
-fn place(bit: usize) -> (usize, u64) {
+fn locate_bit(bit: usize) -> (usize, u64) {
     (bit / 64, 1 << (63 - bit % 64))
 }

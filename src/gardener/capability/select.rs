@@ -63,7 +63,7 @@ pub fn choose_flavor<'t>(
             Some(std::cmp::Ordering::Less) | None => best = vec![index],
         }
     }
-    outcome(best)
+    to_outcome(best)
 }
 
 /// Selects a flavor and records every elimination step.
@@ -73,7 +73,7 @@ pub fn select<'t>(
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],
 ) -> FlavorSelection<'t> {
-    eliminate(layout, machine, candidates, false)
+    eliminate_candidates(layout, machine, candidates, false)
 }
 
 /// Selects a flavor as the operator guide describes, which is not how Gardener behaves. Only each
@@ -94,12 +94,12 @@ pub fn documented_steps<'t>(
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],
 ) -> FlavorSelection<'t> {
-    eliminate(layout, machine, candidates, true)
+    eliminate_candidates(layout, machine, candidates, true)
 }
 
 /// Eliminates the compatible candidates value by value. With `only_best_values`, each capability is
 /// decided by the best value that any remaining candidate has.
-fn eliminate<'t>(
+fn eliminate_candidates<'t>(
     layout: &BitLayout<'t>,
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],
@@ -133,11 +133,11 @@ fn eliminate<'t>(
     FlavorSelection {
         compatible,
         steps,
-        selected: outcome(remaining),
+        selected: to_outcome(remaining),
     }
 }
 
-fn outcome(remaining: Vec<usize>) -> SelectionOutcome {
+fn to_outcome(remaining: Vec<usize>) -> SelectionOutcome {
     match remaining[..] {
         [] => SelectionOutcome::Nothing,
         [index] => SelectionOutcome::One(index),

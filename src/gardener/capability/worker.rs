@@ -64,11 +64,11 @@ const GPUS: [&str; 3] = ["nvidia", "amd", "intel"];
 /// Looks up a worker capability by name for a provider type.
 #[must_use]
 pub fn worker_capability(name: &str, profile_type: &str) -> Option<&'static WorkerCapability> {
-    of_type(profile_type).find(|capability| capability.name == name)
+    list_for_provider(profile_type).find(|capability| capability.name == name)
 }
 
 /// Returns the worker capabilities of a provider type, highest priority first.
-pub fn of_type(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapability> {
+pub fn list_for_provider(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapability> {
     WORKER_CAPABILITIES.iter().filter(move |capability| {
         capability
             .provider
@@ -86,7 +86,7 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
     }
     let at = profile.machine_capabilities.span;
     let profile_type = *profile.provider_type;
-    for capability in of_type(profile_type) {
+    for capability in list_for_provider(profile_type) {
         let default =
             Some(capability.by_default).filter(|value| !capability.values.contains(value));
         let values = capability.values.iter().copied().chain(default);
@@ -214,4 +214,4 @@ impl WorkerRequirements {
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::WorkerRequirements as Demand;
+pub use self::{WorkerRequirements as Demand, list_for_provider as of_type};

@@ -23,13 +23,13 @@ pub(super) struct UpdateCandidate<'t> {
 }
 
 #[derive(Debug)]
-pub(super) struct InUse<'t> {
+pub(super) struct CurrentVersion<'t> {
     pub number: Version<'t>,
     /// A constraint that matches versions of the same minor, parsed once for all candidates.
     same_minor: NormalisedComparison,
 }
 
-impl<'t> InUse<'t> {
+impl<'t> CurrentVersion<'t> {
     /// Parses the current version. Returns `None` if it is invalid.
     pub(crate) fn parse(text: &'t str) -> Option<Self> {
         Version::parse(text).map(|number| Self {
@@ -56,19 +56,19 @@ impl<'t> UpdateCandidate<'t> {
         })
     }
 
-    fn is(&self, classification: Classification) -> bool {
+    fn is_classified(&self, classification: Classification) -> bool {
         self.state == CurrentClassification::Known(classification)
     }
 
-    fn qualifies(&self) -> bool {
-        !self.is(Classification::Preview)
+    fn is_not_preview(&self) -> bool {
+        !self.is_classified(Classification::Preview)
     }
 }
 
 /// Returns why a version is ineligible for an automatic update, or `None` if it is eligible.
 pub(super) fn skip_reason(
     candidate: &UpdateCandidate<'_>,
-    current: &InUse<'_>,
+    current: &CurrentVersion<'_>,
     scope: UpdateScope,
 ) -> Option<CandidateSkipReason> {
     let order = candidate.number.cmp_precedence(&current.number);
@@ -76,9 +76,9 @@ pub(super) fn skip_reason(
         Some(CandidateSkipReason::Current)
     } else if order.is_lt() {
         Some(CandidateSkipReason::Lower)
-    } else if !candidate.qualifies() {
+    } else if !candidate.is_not_preview() {
         Some(CandidateSkipReason::Preview)
-    } else if candidate.is(Classification::Expired) {
+    } else if candidate.is_classified(Classification::Expired) {
         Some(CandidateSkipReason::Expired)
     } else {
         let within = match scope {
@@ -94,14 +94,14 @@ pub(super) fn skip_reason(
 /// deprecated one. The first entry wins a tie.
 pub(super) fn automatic_target<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
-    current: &InUse<'_>,
+    current: &CurrentVersion<'_>,
     scope: UpdateScope,
 ) -> Option<&'c UpdateCandidate<'t>> {
     let highest = |deprecated: bool| {
         let mut best: Option<&UpdateCandidate<'_>> = None;
         for candidate in candidates
             .iter()
-            .filter(|candidate| candidate.is(Classification::Deprecated) == deprecated)
+            .filter(|candidate| candidate.is_classified(Classification::Deprecated) == deprecated)
         {
             let is_higher = best.is_none_or(|best| candidate.number > best.number);
             if is_higher && skip_reason(candidate, current, scope).is_none() {
@@ -117,7 +117,7 @@ pub(super) fn automatic_target<'c, 't>(
 /// Expired versions are used only as a last resort, or to avoid skipping a minor or major.
 pub(super) fn forced_target<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
-    current: &InUse<'_>,
+    current: &CurrentVersion<'_>,
     next: ForcedUpdateScope,
 ) -> Option<&'c UpdateCandidate<'t>> {
     let group = |number: &Version<'_>| next.component(number);
@@ -127,8 +127,8 @@ pub(super) fn forced_target<'c, 't>(
         reachable && group(&candidate.number) > group(&current.number)
     };
     let is_eligible = |candidate: &UpdateCandidate<'_>, expired: bool| {
-        candidate.qualifies()
-            && (expired || !candidate.is(Classification::Expired))
+        candidate.is_not_preview()
+            && (expired || !candidate.is_classified(Classification::Expired))
             && is_higher(candidate)
     };
     let select = |expired: bool| {
@@ -163,13 +163,13 @@ pub(super) fn forced_target<'c, 't>(
 /// expired version is used only as a last resort.
 pub(super) fn next_minor<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
-    current: &InUse<'_>,
+    current: &CurrentVersion<'_>,
 ) -> Option<&'c UpdateCandidate<'t>> {
     let next = (current.number.major, current.number.minor.checked_add(1)?);
     let highest = |expired: bool| {
         let next_minor = candidates.iter().filter(|candidate| {
-            candidate.qualifies()
-                && candidate.is(Classification::Expired) == expired
+            candidate.is_not_preview()
+                && candidate.is_classified(Classification::Expired) == expired
                 && (candidate.number.major, candidate.number.minor) == next
         });
         next_minor.max_by(|a, b| a.number.cmp_precedence(&b.number))

@@ -28,13 +28,13 @@ impl<'t> Cluster<'t> {
             pools: shoot
                 .workers
                 .iter()
-                .map(|worker| pool(worker, *shoot.provider.provider_type))
+                .map(|worker| convert_worker(worker, *shoot.provider.provider_type))
                 .collect(),
         }
     }
 }
 
-fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPool<'t> {
+fn convert_worker<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPool<'t> {
     let image = worker.image.as_ref();
     let image = image.and_then(|image| {
         Some(PoolImage {

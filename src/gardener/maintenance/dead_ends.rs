@@ -68,8 +68,8 @@ pub enum StuckOn<'t> {
 /// A group of Kubernetes versions that satisfy the same kubelet constraints.
 pub(super) struct KubeletGroup<'t> {
     /// A representative version, or `None` if the profile has no Kubernetes versions.
-    pub one: Option<&'t str>,
-    pub all: Vec<&'t str>,
+    pub representative: Option<&'t str>,
+    pub versions: Vec<&'t str>,
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
@@ -111,8 +111,8 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
         let mut dead_ends = Vec::new();
-        let timeline = self.kubernetes_line(now, until);
-        for (expiring, outcome) in self.kubernetes_ends(&timeline) {
+        let timeline = self.kubernetes_timeline(now, until);
+        for (expiring, outcome) in self.kubernetes_outcomes(&timeline) {
             if let ExpirationOutcome::Fails(fault) = outcome {
                 dead_ends.push(DeadEndVersion {
                     on: StuckOn::Kubernetes(expiring.entry),
@@ -135,7 +135,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         until: Time,
         dead_ends: &mut Vec<DeadEndVersion<'t>>,
     ) {
-        let timeline = self.image_line(image, now, until);
+        let timeline = self.image_timeline(image, now, until);
         if timeline.expiring.is_empty() {
             return;
         }
@@ -144,14 +144,19 @@ impl<'t> Maintenance<'_, '_, 't> {
             .expiring
             .iter()
             .map(|expiring| first + expiring.entry);
-        let in_places = self.in_places(&versions.collect::<Vec<_>>());
-        let kubelets = self.kubelets(image);
+        let in_places = self.update_modes(&versions.collect::<Vec<_>>());
+        let kubelets = self.group_kubelets(image);
         // The affected machine types and Kubernetes versions, per version and failure.
         let mut groups: Vec<MachineTypeGroups<'t>> = vec![BTreeMap::new(); timeline.expiring.len()];
-        for machine_group in self.machine_kinds(image) {
+        for machine_group in self.group_machine_types(image) {
             for in_place in in_places.iter().copied() {
-                let outcomes =
-                    self.ends_of_all(image, &timeline, machine_group[0], &kubelets, in_place);
+                let outcomes = self.outcomes_by_kubelet(
+                    image,
+                    &timeline,
+                    machine_group[0],
+                    &kubelets,
+                    in_place,
+                );
                 let fault = |outcome| match outcome {
                     ExpirationOutcome::Fails(fault) => Some(fault),
                     ExpirationOutcome::Stays
@@ -159,8 +164,8 @@ impl<'t> Maintenance<'_, '_, 't> {
                     | ExpirationOutcome::Forced => None,
                 };
                 for (number, groups) in groups.iter_mut().enumerate() {
-                    let faults = by_kubernetes(&kubelets, &outcomes, number, fault);
-                    meet(groups, &machine_group, in_place, faults);
+                    let faults = group_by_outcome(&kubelets, &outcomes, number, fault);
+                    record_failures(groups, &machine_group, in_place, faults);
                 }
             }
         }
@@ -182,7 +187,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Computes the outcome of every expiration for a machine type, per Kubernetes version group.
-    pub(super) fn ends_of_all(
+    pub(super) fn outcomes_by_kubelet(
         &self,
         image: usize,
         timeline: &VersionTimeline<'t>,
@@ -193,12 +198,14 @@ impl<'t> Maintenance<'_, '_, 't> {
         let requests = (timeline, timeline.expiring.as_slice());
         kubelets
             .iter()
-            .map(|group| self.image_ends(image, requests, machine, group.one, in_place))
+            .map(|group| {
+                self.image_outcomes(image, requests, machine, group.representative, in_place)
+            })
             .collect()
     }
 
     /// Returns the update modes to simulate for the given versions (`true` means in place).
-    pub(super) fn in_places(&self, versions: &[usize]) -> &'static [bool] {
+    pub(super) fn update_modes(&self, versions: &[usize]) -> &'static [bool] {
         let mut versions = versions
             .iter()
             .map(|index| &self.matcher.versions()[*index]);
@@ -208,7 +215,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Simulates a pool with the given machine type and version, with automatic updates enabled.
     /// Returns `None` if such a pool cannot exist.
-    pub(super) fn ask(
+    pub(super) fn simulate_pool(
         &self,
         version: usize,
         machine: usize,
@@ -240,7 +247,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let number = Version::parse(kubelet.unwrap_or_default());
         let at_most = NormalisedComparison::new(Operator::LessEqual, image.version);
         if self
-            .filter(version, machine, &pool, (image, &at_most), number.as_ref())
+            .find_excluding_filter(version, machine, &pool, (image, &at_most), number.as_ref())
             .is_some()
         {
             return None;
@@ -250,13 +257,13 @@ impl<'t> Maintenance<'_, '_, 't> {
             auto_update,
             pools: Vec::new(),
         };
-        self.image(0, &pool, &cluster, time)
+        self.plan_image(0, &pool, &cluster, time)
             .ok()
             .map(|step| step.outcome)
     }
 
     /// Groups the usable machine types that are equivalent for every version of the image.
-    pub(super) fn machine_kinds(&self, image: usize) -> Vec<Vec<usize>> {
+    pub(super) fn group_machine_types(&self, image: usize) -> Vec<Vec<usize>> {
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
         for (index, machine) in self.matcher.machines().iter().enumerate() {
             if machine.is_usable() {
@@ -271,7 +278,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Groups the Kubernetes versions that are equivalent for every version of the image.
-    pub(super) fn kubelets(&self, image: usize) -> Vec<KubeletGroup<'t>> {
+    pub(super) fn group_kubelets(&self, image: usize) -> Vec<KubeletGroup<'t>> {
         let mut groups: BTreeMap<Vec<bool>, KubeletGroup<'t>> = BTreeMap::new();
         for listed in self.matcher.profile().kubernetes_versions.iter() {
             let Some(number) = Version::parse(*listed.version) else {
@@ -280,18 +287,18 @@ impl<'t> Maintenance<'_, '_, 't> {
             let admits = self
                 .matcher
                 .range_of(image)
-                .map(|version| self.admits(version, &number))
+                .map(|version| self.allows_kubelet(version, &number))
                 .collect();
             let group = groups.entry(admits).or_insert_with(|| KubeletGroup {
-                one: Some(*listed.version),
-                all: Vec::new(),
+                representative: Some(*listed.version),
+                versions: Vec::new(),
             });
-            group.all.push(*listed.version);
+            group.versions.push(*listed.version);
         }
         if groups.is_empty() {
             vec![KubeletGroup {
-                one: None,
-                all: Vec::new(),
+                representative: None,
+                versions: Vec::new(),
             }]
         } else {
             groups.into_values().collect()
@@ -304,7 +311,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 type MachineTypeGroups<'t> = BTreeMap<(bool, UpdateFailure, Vec<&'t str>), Vec<usize>>;
 
 /// Records the failures of one machine type group, by Kubernetes version.
-fn meet<'t>(
+fn record_failures<'t>(
     groups: &mut MachineTypeGroups<'t>,
     machine_group: &[usize],
     in_place: bool,
@@ -325,7 +332,7 @@ fn meet<'t>(
 /// Groups Kubernetes versions by the outcome of one expiration. The version list is empty if the
 /// outcome applies to every possible pool. `outcomes` has a list of outcomes per Kubernetes version
 /// group, and `number` is the index of the expiring version in those lists.
-pub(super) fn by_kubernetes<'t, K: Ord>(
+pub(super) fn group_by_outcome<'t, K: Ord>(
     kubelets: &[KubeletGroup<'t>],
     outcomes: &[Vec<Option<ExpirationOutcome>>],
     number: usize,
@@ -346,7 +353,7 @@ pub(super) fn by_kubernetes<'t, K: Ord>(
         let is_universal = groups.len() == count;
         let groups = groups.into_iter().filter(|_| !is_universal);
         groups
-            .flat_map(|kubelets| kubelets.all.iter().copied())
+            .flat_map(|kubelets| kubelets.versions.iter().copied())
             .collect()
     };
     groups

@@ -42,24 +42,24 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the automatic updates from supported to deprecated versions, in profile order.
     #[must_use]
     pub fn withdrawn(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
-        let mut targets = self.withdrawn_kubernetes(now);
+        let mut targets = self.deprecated_kubernetes_targets(now);
         for image in 0..self.matcher.profile().machine_images.len() {
-            self.withdrawn_of_image(image, now, &mut targets);
+            self.add_deprecated_image_targets(image, now, &mut targets);
         }
         targets
     }
 
-    fn withdrawn_kubernetes(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
+    fn deprecated_kubernetes_targets(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
         let mut moves: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        let timeline = self.kubernetes_line(now, now);
+        let timeline = self.kubernetes_timeline(now, now);
         let candidates = self.kubernetes_candidate_index(&timeline);
         let versions = &self.matcher.profile().kubernetes_versions;
         for (from, version) in versions.iter().enumerate() {
             if version.classification_at(now) != Classification::Supported {
                 continue;
             }
-            if let ExpirationOutcome::Moves(to) = self.kubernetes_end(&candidates, from)
-                && candidates.is(to, Classification::Deprecated)
+            if let ExpirationOutcome::Moves(to) = self.kubernetes_outcome(&candidates, from)
+                && candidates.is_classified(to, Classification::Deprecated)
             {
                 moves.entry(to).or_default().push(from);
             }
@@ -75,7 +75,12 @@ impl<'t> Maintenance<'_, '_, 't> {
             .collect()
     }
 
-    fn withdrawn_of_image(&self, image: usize, now: Time, targets: &mut Vec<DeprecatedTarget<'t>>) {
+    fn add_deprecated_image_targets(
+        &self,
+        image: usize,
+        now: Time,
+        targets: &mut Vec<DeprecatedTarget<'t>>,
+    ) {
         let range = self.matcher.range_of(image);
         let state = |index: usize| self.matcher.current(index, now);
         let highest = range
@@ -93,7 +98,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         if supported.is_empty() {
             return;
         }
-        let timeline = self.image_line(image, now, now);
+        let timeline = self.image_timeline(image, now, now);
         let requested: Vec<ExpiringVersion> = supported
             .iter()
             .map(|from| ExpiringVersion {
@@ -104,16 +109,21 @@ impl<'t> Maintenance<'_, '_, 't> {
             .collect();
         let mut counts: Vec<(PoolCount<'t>, BTreeMap<usize, PoolCount<'t>>)> = Vec::new();
         counts.resize_with(requested.len(), Default::default);
-        let kubelets = self.kubelets(image);
-        let in_places = self.in_places(&supported);
-        for machine_group in self.machine_kinds(image) {
+        let kubelets = self.group_kubelets(image);
+        let in_places = self.update_modes(&supported);
+        for machine_group in self.group_machine_types(image) {
             for (kubelet, in_place) in kubelets
                 .iter()
                 .flat_map(|group| in_places.iter().map(move |in_place| (group, *in_place)))
             {
                 let requests = (&timeline, requested.as_slice());
-                let outcomes =
-                    self.image_ends(image, requests, machine_group[0], kubelet.one, in_place);
+                let outcomes = self.image_outcomes(
+                    image,
+                    requests,
+                    machine_group[0],
+                    kubelet.representative,
+                    in_place,
+                );
                 for ((from, outcome), (possible, moving)) in
                     supported.iter().zip(outcomes).zip(&mut counts)
                 {
@@ -121,7 +131,13 @@ impl<'t> Maintenance<'_, '_, 't> {
                     let to = match outcome {
                         ExpirationOutcome::Moves(to) => Some(to),
                         ExpirationOutcome::Forced => self
-                            .ask(*from, machine_group[0], kubelet.one, in_place, now)
+                            .simulate_pool(
+                                *from,
+                                machine_group[0],
+                                kubelet.representative,
+                                in_place,
+                                now,
+                            )
                             .and_then(|outcome| outcome.moves()?.index),
                         ExpirationOutcome::Stays | ExpirationOutcome::Fails(_) => None,
                     };
@@ -135,7 +151,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                         .flatten()
                     {
                         count.machines.extend(&machine_group);
-                        count.kubernetes.extend(&kubelet.all);
+                        count.kubernetes.extend(&kubelet.versions);
                         count.rolling |= !in_place;
                     }
                 }
@@ -145,7 +161,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut moves: BTreeMap<usize, Vec<(AffectedPoolFilter<'t>, Vec<usize>)>> = BTreeMap::new();
         for (from, (possible, moving)) in supported.into_iter().zip(counts) {
             for (to, count) in moving {
-                let (only, groups) = (count.out_of(&possible), moves.entry(to).or_default());
+                let (only, groups) = (count.into_filter(&possible), moves.entry(to).or_default());
                 match groups.iter_mut().find(|(known, _)| *known == only) {
                     Some((_, sources)) => sources.push(from - range.start),
                     None => groups.push((only, vec![from - range.start])),
@@ -165,7 +181,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 }
 
 impl<'t> PoolCount<'t> {
-    fn out_of(self, possible: &Self) -> AffectedPoolFilter<'t> {
+    fn into_filter(self, possible: &Self) -> AffectedPoolFilter<'t> {
         AffectedPoolFilter {
             machines: if self.machines == possible.machines {
                 Vec::new()

@@ -6,7 +6,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::{self, InUse, UpdateCandidate};
+use crate::gardener::maintenance::choose::{self, CurrentVersion, UpdateCandidate};
 use crate::gardener::maintenance::{
     Absence, CandidateSkipReason, Cluster, KubeletConstraint, MaintainedPool, Maintenance,
     NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure, UpdateMethod,
@@ -65,7 +65,7 @@ pub enum InPlaceFault<'t> {
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Plans the image update of the pool at index `pool_index`.
-    pub(super) fn image(
+    pub(super) fn plan_image(
         &self,
         pool_index: usize,
         pool: &MaintainedPool<'t>,
@@ -86,17 +86,18 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let images = &self.matcher.profile().machine_images;
         let image = images
             .iter()
-            .position(|image| same_name(*image.name, in_use.name))
+            .position(|image| is_same_name(*image.name, in_use.name))
             .ok_or(ImagesFault::UnknownImage(pool_index))?;
         let strategy = Strategy::of(*images[image].update_strategy);
         let current = self
             .matcher
             .range_of(image)
-            .find(|index| self.text(*index) == in_use.version);
+            .find(|index| self.version_text(*index) == in_use.version);
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
-        let filter =
-            |index: usize| self.filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref());
+        let filter = |index: usize| {
+            self.find_excluding_filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref())
+        };
         let exists = *images[image].name == in_use.name;
         let absence = match current.map(filter) {
             _ if !exists => Some(Absence::OtherCase(*images[image].name)),
@@ -122,13 +123,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .filter_map(|index| self.candidate(index, now))
                 .collect()
         };
-        let outcome = match (cause, InUse::parse(in_use.version)) {
+        let outcome = match (cause, CurrentVersion::parse(in_use.version)) {
             (None, _) => Outcome::Stays(NoUpdateReason::NotAsked),
             (Some(cause), None) => Outcome::Fails {
                 cause,
                 fault: UpdateFailure::NotAVersion,
             },
-            (Some(cause), Some(in_use)) => choose(list_candidates, &in_use, strategy, cause),
+            (Some(cause), Some(in_use)) => select_update(list_candidates, &in_use, strategy, cause),
         };
         Ok(ImageStep {
             image: Some(image),
@@ -138,7 +139,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         })
     }
 
-    pub(super) fn text(&self, index: usize) -> &'t str {
+    pub(super) fn version_text(&self, index: usize) -> &'t str {
         self.matcher.versions()[index].version.version().value
     }
 
@@ -148,7 +149,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let number = self.numbers[index]?;
         Some(UpdateCandidate {
             index,
-            text: self.text(index),
+            text: self.version_text(index),
             number,
             state: self.matcher.current(index, now),
         })
@@ -157,7 +158,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Returns the first filter that excludes a version for a pool. `machine`, `in_use` and
     /// `kubelet` are the pool's machine type, image and Kubernetes version. `at_most` matches
     /// versions up to the current image version.
-    pub(super) fn filter(
+    pub(super) fn find_excluding_filter(
         &self,
         index: usize,
         machine: &IndexedMachineType<'a, 't>,
@@ -198,14 +199,14 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         }
         if !kubelet.map_or(
             matches!(self.constraints[index], KubeletConstraint::Any),
-            |kubelet| self.admits(index, kubelet),
+            |kubelet| self.allows_kubelet(index, kubelet),
         ) {
             return Some(ImageFilter::Kubelet(
                 version.kubelet_version_constraint.unwrap_or_default(),
             ));
         }
         if pool.in_place {
-            self.in_place(index, in_use.version, at_most)
+            self.check_in_place(index, in_use.version, at_most)
                 .map(ImageFilter::InPlace)
         } else {
             None
@@ -213,7 +214,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Whether a kubelet version satisfies the image version's constraint.
-    pub(crate) fn admits(&self, index: usize, kubelet: &Version<'_>) -> bool {
+    pub(crate) fn allows_kubelet(&self, index: usize, kubelet: &Version<'_>) -> bool {
         match &self.constraints[index] {
             KubeletConstraint::Any => true,
             KubeletConstraint::Constraint(constraint) => constraint.check(kubelet),
@@ -221,7 +222,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         }
     }
 
-    fn in_place(
+    fn check_in_place(
         &self,
         index: usize,
         in_use: &str,
@@ -234,7 +235,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let Some(updates) = updates.filter(|updates| updates.supported.value == Some(true)) else {
             return Some(InPlaceFault::Unsupported);
         };
-        if self.text(index) == in_use {
+        if self.version_text(index) == in_use {
             return None;
         }
         let Some(minimum) = *updates.min_version_for_update else {
@@ -261,12 +262,16 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             return Vec::new();
         };
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
-        let number = InUse::parse(in_use.version);
+        let number = CurrentVersion::parse(in_use.version);
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let exclusion = |index: usize| {
-            if let Some(filter) =
-                self.filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref())
-            {
+            if let Some(filter) = self.find_excluding_filter(
+                index,
+                machine,
+                pool,
+                (in_use, &at_most),
+                kubelet.as_ref(),
+            ) {
                 return Some(CandidateExclusion::By(filter));
             }
             let candidate = self.candidate(index, now)?;
@@ -288,21 +293,21 @@ pub enum CandidateExclusion<'t> {
 }
 
 /// Whether maintenance treats two image names as equal.
-pub(super) fn same_name(a: &str, b: &str) -> bool {
+pub(super) fn is_same_name(a: &str, b: &str) -> bool {
     a == b || a.to_lowercase() == b.to_lowercase()
 }
 
 /// `list_candidates` returns the versions that pass the filters. It may omit versions that are too
 /// low to be automatic update targets.
-fn choose<'t>(
+fn select_update<'t>(
     list_candidates: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
-    in_use: &InUse<'_>,
+    in_use: &CurrentVersion<'_>,
     strategy: Strategy,
     cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
     let automatic = || {
         let above = list_candidates(Some(&in_use.number));
-        strategy.reaches().find_map(|scope| {
+        strategy.automatic_scopes().find_map(|scope| {
             Some((
                 *choose::automatic_target(&above, in_use, scope)?,
                 UpdateMethod::Automatic(scope),
@@ -310,7 +315,7 @@ fn choose<'t>(
         })
     };
     let forced = || {
-        let (next, fault) = strategy.forces()?;
+        let (next, fault) = strategy.forced_scope()?;
         choose::forced_target(&list_candidates(None), in_use, next)
             .map(|to| (*to, UpdateMethod::Forced(next)))
             .ok_or(fault)

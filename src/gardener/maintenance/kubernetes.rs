@@ -5,7 +5,9 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::{NormalisedComparison, normalised, number};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::{InUse, UpdateCandidate, automatic_target, next_minor};
+use crate::gardener::maintenance::choose::{
+    CurrentVersion, UpdateCandidate, automatic_target, next_minor,
+};
 use crate::gardener::maintenance::{
     Absence, ForcedUpdateScope, Maintenance, NoUpdateReason, Outcome, UpdateCause, UpdateFailure,
     UpdateMethod, UpdateScope,
@@ -21,7 +23,7 @@ pub struct KubernetesStep<'t> {
 
 impl<'t> Maintenance<'_, '_, 't> {
     /// Plans the update of a single Kubernetes version in isolation.
-    pub(super) fn kubernetes(
+    pub(super) fn plan_kubernetes(
         &self,
         version: &'t str,
         auto_update: bool,
@@ -42,12 +44,12 @@ impl<'t> Maintenance<'_, '_, 't> {
                 };
             }
         };
-        let outcome = match InUse::parse(version) {
+        let outcome = match CurrentVersion::parse(version) {
             None => Outcome::Fails {
                 cause,
                 fault: UpdateFailure::NotAVersion,
             },
-            Some(in_use) => choose(&self.kubernetes_candidates(now), &in_use, cause),
+            Some(in_use) => select_update(&self.kubernetes_candidates(now), &in_use, cause),
         };
         KubernetesStep { current, outcome }
     }
@@ -85,7 +87,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Plans a worker pool's Kubernetes upgrade, capped at the new control plane version.
-    pub(super) fn worker_kubernetes(
+    pub(super) fn plan_worker_kubernetes(
         &self,
         version: Option<&'t str>,
         control_plane: &'t str,
@@ -98,7 +100,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 outcome: Outcome::Stays(NoUpdateReason::Nothing),
             };
         };
-        let mut step = self.kubernetes(version, auto_update, now);
+        let mut step = self.plan_kubernetes(version, auto_update, now);
         if let Outcome::Moves(to) = &mut step.outcome
             && let (Some(target), Some(limit)) =
                 (Version::parse(to.to), Version::parse(control_plane))
@@ -119,9 +121,9 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 }
 
-fn choose<'t>(
+fn select_update<'t>(
     candidates: &[UpdateCandidate<'t>],
-    in_use: &InUse<'_>,
+    in_use: &CurrentVersion<'_>,
     cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
     if let Some(to) = automatic_target(candidates, in_use, UpdateScope::Minor) {

@@ -258,7 +258,7 @@ impl Strategy {
     }
 
     /// Returns the scopes that an automatic update tries, in order.
-    fn reaches(self) -> impl Iterator<Item = UpdateScope> {
+    fn automatic_scopes(self) -> impl Iterator<Item = UpdateScope> {
         let wider = match self {
             Self::Patch => None,
             Self::Minor | Self::Major => Some(self.reach()),
@@ -268,7 +268,7 @@ impl Strategy {
 
     /// Returns the scope of a forced update and the error to report if it contains no target.
     /// Returns `Err` if the strategy has no such scope.
-    fn forces(self) -> Result<(ForcedUpdateScope, UpdateFailure), UpdateFailure> {
+    fn forced_scope(self) -> Result<(ForcedUpdateScope, UpdateFailure), UpdateFailure> {
         match self {
             Self::Patch => Ok((ForcedUpdateScope::Minor, UpdateFailure::NoHigherMinor)),
             Self::Minor => Ok((ForcedUpdateScope::Major, UpdateFailure::NoHigherMajor)),
@@ -408,14 +408,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .pools
             .iter()
             .enumerate()
-            .map(|(index, pool)| self.image(index, pool, cluster, now))
+            .map(|(index, pool)| self.plan_image(index, pool, cluster, now))
             .collect()
     }
 
     /// Plans a maintenance window at `now`.
     #[must_use]
     pub fn plan(&self, cluster: &Cluster<'t>, now: Time) -> MaintenancePlan<'t> {
-        let kubernetes = self.kubernetes(cluster.kubernetes, cluster.auto_update.kubernetes, now);
+        let kubernetes =
+            self.plan_kubernetes(cluster.kubernetes, cluster.auto_update.kubernetes, now);
         self.plan_pools(cluster, kubernetes, now)
     }
 
@@ -433,7 +434,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .moves()
             .map_or(cluster.kubernetes, |to| to.to);
         let worker = |pool: &MaintainedPool<'t>| {
-            self.worker_kubernetes(
+            self.plan_worker_kubernetes(
                 pool.kubernetes,
                 control_plane,
                 cluster.auto_update.kubernetes,

@@ -44,7 +44,8 @@ impl<'t> PlanCache<'t> {
         self.known.get_or_compute(anonymous, || {
             let key @ (version, automatic) = (cluster.kubernetes, cluster.auto_update.kubernetes);
             let kubernetes = self.control_planes.get_or_compute(key, || {
-                self.maintenance.kubernetes(version, automatic, self.now)
+                self.maintenance
+                    .plan_kubernetes(version, automatic, self.now)
             });
             Arc::new(self.maintenance.plan_pools(cluster, kubernetes, self.now))
         })

@@ -11,8 +11,8 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::InUse;
-use crate::gardener::maintenance::timeline::{expiry, just_after};
+use crate::gardener::maintenance::choose::CurrentVersion;
+use crate::gardener::maintenance::timeline::{find_expiration, just_after};
 use crate::gardener::maintenance::{
     DEFAULT_CRI, ForcedUpdateScope, MaintainedPool, Maintenance, Outcome, PoolImage, Strategy,
     UpdateFailure, UpdateScope,
@@ -80,7 +80,7 @@ impl<'t> VersionTimeline<'t> {
                     .changes
                     .push((at, entry, version.classification_at(at)));
             }
-            if let Some((date, at)) = expiry(version, now, until) {
+            if let Some((date, at)) = find_expiration(version, now, until) {
                 timeline.expiring.push(ExpiringVersion { entry, date, at });
             }
         }
@@ -97,7 +97,7 @@ impl<'t> VersionTimeline<'t> {
 
     /// Returns the range of `order` that starts at a lower bound and extends while the predicate is
     /// true.
-    fn places(
+    fn sorted_range(
         &self,
         below: impl Fn(&Version<'t>) -> bool,
         within: impl Fn(&Version<'t>) -> bool,
@@ -110,7 +110,7 @@ impl<'t> VersionTimeline<'t> {
 
 /// The eligible versions of a list, grouped by their classification at one point in time.
 pub(super) struct CandidateIndex<'l, 't> {
-    line: &'l VersionTimeline<'t>,
+    timeline: &'l VersionTimeline<'t>,
     fits: Vec<bool>,
     states: Vec<CurrentClassification<'t>>,
     /// The number of changes applied so far.
@@ -127,7 +127,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     /// `compatible` indicates for each entry whether it passes the filters.
     pub(crate) fn new(line: &'l VersionTimeline<'t>, compatible: Vec<bool>) -> Self {
         let mut candidates = Self {
-            line,
+            timeline: line,
             fits: compatible,
             states: line.start.clone(),
             changed: 0,
@@ -150,25 +150,25 @@ impl<'l, 't> CandidateIndex<'l, 't> {
             }
         }
         for (entry, state) in line.start.iter().enumerate() {
-            candidates.put(entry, *state);
+            candidates.classify(entry, *state);
         }
         candidates
     }
 
     /// Applies the classification changes up to the given time.
     pub(crate) fn advance(&mut self, to: Time) {
-        let line = self.line;
+        let line = self.timeline;
         while let Some((at, entry, state)) = line.changes.get(self.changed)
             && *at <= to
         {
             self.changed += 1;
-            self.put(*entry, *state);
+            self.classify(*entry, *state);
         }
     }
 
-    fn put(&mut self, entry: usize, state: CurrentClassification<'t>) {
+    fn classify(&mut self, entry: usize, state: CurrentClassification<'t>) {
         self.states[entry] = state;
-        let Some(place) = self.line.places[entry].filter(|_| self.fits[entry]) else {
+        let Some(place) = self.timeline.places[entry].filter(|_| self.fits[entry]) else {
             return;
         };
         for set in [&mut self.fresh, &mut self.deprecated, &mut self.expired] {
@@ -184,27 +184,27 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         };
     }
 
-    pub(crate) fn fits(&self, entry: usize) -> bool {
+    pub(crate) fn is_compatible(&self, entry: usize) -> bool {
         self.fits[entry]
     }
 
-    pub(crate) fn is(&self, entry: usize, classification: Classification) -> bool {
+    pub(crate) fn is_classified(&self, entry: usize, classification: Classification) -> bool {
         self.states[entry] == classification
     }
 
     pub(crate) fn is_expired(&self, entry: usize) -> bool {
-        self.is(entry, Classification::Expired)
+        self.is_classified(entry, Classification::Expired)
     }
 
     /// Equivalent to `choose::automatic_target`. `is_target` tests whether an entry is a valid
     /// target for the current version.
-    pub(crate) fn automatic(
+    pub(crate) fn automatic_target(
         &self,
-        in_use: &InUse<'_>,
+        in_use: &CurrentVersion<'_>,
         scope: UpdateScope,
         is_target: impl Fn(usize) -> bool,
     ) -> Option<usize> {
-        let places = self.line.places(
+        let places = self.timeline.sorted_range(
             |number| *number <= in_use.number,
             |number| match scope {
                 UpdateScope::Minor => in_use.is_same_minor(number),
@@ -212,7 +212,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
                 UpdateScope::Everything => true,
             },
         );
-        let entry = |place: &usize| self.line.order[*place].1;
+        let entry = |place: &usize| self.timeline.order[*place].1;
         [&self.fresh, &self.deprecated].into_iter().find_map(|set| {
             let mut from_above = set.range(places.clone()).rev().map(entry);
             from_above.find(|entry| is_target(*entry))
@@ -222,52 +222,58 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     /// Whether `choose::forced_target` would find a target.
     pub(crate) fn can_force(
         &self,
-        in_use: &InUse<'_>,
+        in_use: &CurrentVersion<'_>,
         next: ForcedUpdateScope,
         is_target: impl Fn(usize) -> bool,
     ) -> bool {
-        let places = self.forceable(in_use, next);
+        let places = self.forced_range(in_use, next);
         [&self.fresh, &self.deprecated, &self.expired]
             .into_iter()
             .any(|set| {
                 let mut entries = set
                     .range(places.clone())
-                    .map(|place| self.line.order[*place].1);
+                    .map(|place| self.timeline.order[*place].1);
                 entries.any(&is_target)
             })
     }
 
     /// Returns the sorted index range of possible forced update targets.
-    fn forceable(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Range<usize> {
+    fn forced_range(&self, in_use: &CurrentVersion<'_>, next: ForcedUpdateScope) -> Range<usize> {
         let (major, minor) = (in_use.number.major, in_use.number.minor);
         match next {
-            ForcedUpdateScope::Minor => self.line.places(
+            ForcedUpdateScope::Minor => self.timeline.sorted_range(
                 |number| (number.major, number.minor) <= (major, minor),
                 |number| number.major == major,
             ),
-            ForcedUpdateScope::Major => self.line.places(|number| number.major <= major, |_| true),
+            ForcedUpdateScope::Major => self
+                .timeline
+                .sorted_range(|number| number.major <= major, |_| true),
         }
     }
 
     /// Equivalent to `choose::forced_target`.
-    pub(crate) fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
-        let places = self.forceable(in_use, next);
+    pub(crate) fn forced_target(
+        &self,
+        in_use: &CurrentVersion<'_>,
+        next: ForcedUpdateScope,
+    ) -> Option<usize> {
+        let places = self.forced_range(in_use, next);
         let lowest = match next {
             ForcedUpdateScope::Minor => &self.lowest_of_minor,
             ForcedUpdateScope::Major => &self.lowest_of_major,
         };
-        let group_at = |place: usize| next.component(&self.line.order[place].0);
+        let group_at = |place: usize| next.component(&self.timeline.order[place].0);
         let select = |sets: &[&BTreeSet<usize>]| {
             let first = |set: &&BTreeSet<usize>| set.range(places.clone()).next().copied();
             let lowest_group = group_at(sets.iter().filter_map(first).min()?);
-            let rest = &self.line.order[places.clone()];
+            let rest = &self.timeline.order[places.clone()];
             let end = places.start
                 + rest.partition_point(|(number, _)| next.component(number) <= lowest_group);
             self.highest(sets, places.start..end)
         };
         let skips_a_group = |target: usize| {
             let target = group_at(target);
-            let rest = &self.line.order[places.clone()];
+            let rest = &self.timeline.order[places.clone()];
             let above =
                 places.start + rest.partition_point(|(number, _)| next.component(number) <= target);
             let stops = [&self.fresh, &self.deprecated]
@@ -276,7 +282,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
                     let mut from = set.range(above..places.end);
                     from.next().copied()
                 });
-            let stop = stops.min().unwrap_or(self.line.order.len());
+            let stop = stops.min().unwrap_or(self.timeline.order.len());
             let between = next.component(&in_use.number) + 1..target;
             // The check for skipped minors also considers versions of other majors.
             !between.is_empty() && lowest.range(between).any(|(_, place)| *place < stop)
@@ -284,39 +290,39 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         let target =
             select(&[&self.fresh, &self.deprecated]).filter(|target| !skips_a_group(*target));
         let target = target.or_else(|| select(&[&self.fresh, &self.deprecated, &self.expired]));
-        Some(self.line.order[target?].1)
+        Some(self.timeline.order[target?].1)
     }
 
     /// Returns the sorted index of the highest version in `sets` within `range`. The last list
     /// entry wins a tie, and it sorts first.
     fn highest(&self, sets: &[&BTreeSet<usize>], range: Range<usize>) -> Option<usize> {
         let last = |set: &&BTreeSet<usize>| set.range(range.clone()).next_back().copied();
-        let number = self.line.order[sets.iter().filter_map(last).max()?].0;
+        let number = self.timeline.order[sets.iter().filter_map(last).max()?].0;
         let equal = self
-            .line
-            .places(|other| *other < number, |other| *other == number);
+            .timeline
+            .sorted_range(|other| *other < number, |other| *other == number);
         let first = |set: &&BTreeSet<usize>| set.range(equal.clone()).next().copied();
         sets.iter().filter_map(first).min()
     }
 
     /// Equivalent to `choose::next_minor`.
-    pub(crate) fn next_minor(&self, in_use: &InUse<'_>) -> Option<usize> {
+    pub(crate) fn next_minor(&self, in_use: &CurrentVersion<'_>) -> Option<usize> {
         let next = (in_use.number.major, in_use.number.minor.checked_add(1)?);
         let minor_key = |number: &Version<'t>| (number.major, number.minor);
-        let places = self.line.places(
+        let places = self.timeline.sorted_range(
             |number| minor_key(number) < next,
             |number| minor_key(number) == next,
         );
         let place = self
             .highest(&[&self.fresh, &self.deprecated], places.clone())
             .or_else(|| self.highest(&[&self.expired], places));
-        Some(self.line.order[place?].1)
+        Some(self.timeline.order[place?].1)
     }
 }
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Builds the timeline of the profile's Kubernetes versions.
-    pub(super) fn kubernetes_line(&self, now: Time, until: Time) -> VersionTimeline<'t> {
+    pub(super) fn kubernetes_timeline(&self, now: Time, until: Time) -> VersionTimeline<'t> {
         let listed = self.matcher.profile().kubernetes_versions.iter();
         let versions = listed.zip(self.kubernetes_numbers.iter().copied());
         VersionTimeline::new(versions, now, until)
@@ -324,14 +330,17 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Returns the outcome of each Kubernetes version's expiration in chronological order. Forced
     /// updates include their target.
-    pub(super) fn kubernetes_ends(
+    pub(super) fn kubernetes_outcomes(
         &self,
         timeline: &VersionTimeline<'t>,
     ) -> Vec<(ExpiringVersion, ExpirationOutcome)> {
         let mut candidates = self.kubernetes_candidate_index(timeline);
         let outcome = |expiring: &ExpiringVersion| {
             candidates.advance(expiring.at);
-            (*expiring, self.kubernetes_end(&candidates, expiring.entry))
+            (
+                *expiring,
+                self.kubernetes_outcome(&candidates, expiring.entry),
+            )
         };
         timeline.expiring.iter().map(outcome).collect()
     }
@@ -345,18 +354,18 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Returns the outcome for a control plane version at the sweep's current time, with automatic
     /// updates enabled.
-    pub(super) fn kubernetes_end(
+    pub(super) fn kubernetes_outcome(
         &self,
         candidates: &CandidateIndex<'_, 't>,
         entry: usize,
     ) -> ExpirationOutcome {
         let listed = self.matcher.profile().kubernetes_versions.get(entry);
         let version = listed.map_or("", |listed| *listed.version);
-        let Some(in_use) = InUse::parse(version) else {
+        let Some(in_use) = CurrentVersion::parse(version) else {
             return ExpirationOutcome::Fails(UpdateFailure::NotAVersion);
         };
         let current = self.listed_kubernetes(version);
-        if let Some(to) = candidates.automatic(&in_use, UpdateScope::Minor, |_| true) {
+        if let Some(to) = candidates.automatic_target(&in_use, UpdateScope::Minor, |_| true) {
             ExpirationOutcome::Moves(to)
         } else if current.is_some_and(|current| !candidates.is_expired(current)) {
             ExpirationOutcome::Stays
@@ -369,7 +378,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Builds the timeline of an image's versions. Indices are relative to its first version.
-    pub(super) fn image_line(&self, image: usize, now: Time, until: Time) -> VersionTimeline<'t> {
+    pub(super) fn image_timeline(
+        &self,
+        image: usize,
+        now: Time,
+        until: Time,
+    ) -> VersionTimeline<'t> {
         let versions = self.matcher.range_of(image).map(|index| {
             let listed = self.matcher.versions()[index].version;
             (&listed.expirable, self.numbers[index])
@@ -380,7 +394,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Returns the outcomes for pools of a machine type with automatic updates enabled, or `None`
     /// where such a pool cannot exist. `requested` lists the image versions and times in
     /// chronological order.
-    pub(super) fn image_ends(
+    pub(super) fn image_outcomes(
         &self,
         image: usize,
         (timeline, requested): (&VersionTimeline<'t>, &[ExpiringVersion]),
@@ -393,7 +407,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let name = *images[image].name;
         let one_by_one = |expiring: &ExpiringVersion| {
             let version = range.start + expiring.entry;
-            let outcome = self.ask(version, machine, kubelet, in_place, expiring.at)?;
+            let outcome = self.simulate_pool(version, machine, kubelet, in_place, expiring.at)?;
             Some(match outcome {
                 Outcome::Stays(_) => ExpirationOutcome::Stays,
                 Outcome::Moves(to) => to
@@ -407,14 +421,14 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let is_first = self.machines.get(*machine_type.machine_type.name) == Some(&machine)
             && images
                 .iter()
-                .position(|other| super::image::same_name(*other.name, name))
+                .position(|other| super::image::is_same_name(*other.name, name))
                 == Some(image);
         let pool = MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place);
         let Some(pool) = pool.filter(|_| is_first) else {
             return requested.iter().map(one_by_one).collect();
         };
         let number = Version::parse(kubelet.unwrap_or_default());
-        let text = |entry: usize| self.text(range.start + entry);
+        let text = |entry: usize| self.version_text(range.start + entry);
         let mut first_entries: BTreeMap<&str, usize> = BTreeMap::new();
         for entry in 0..range.len() {
             first_entries.entry(text(entry)).or_insert(entry);
@@ -432,8 +446,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             let any = PoolImage { name, version: "" };
             let at_most = NormalisedComparison::new(Operator::LessEqual, "");
             let compatible = range.clone().map(|index| {
-                let filter =
-                    self.filter(index, machine_type, &pool, (any, &at_most), number.as_ref());
+                let filter = self.find_excluding_filter(
+                    index,
+                    machine_type,
+                    &pool,
+                    (any, &at_most),
+                    number.as_ref(),
+                );
                 filter.is_none()
             });
             CandidateIndex::new(timeline, compatible.collect())
@@ -446,10 +465,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             let cri = listed.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
             let candidates = by_cri.entry(cri).or_insert_with(|| candidates(cri));
             candidates.advance(expiring.at);
-            if !candidates.fits(entry) || !supports(entry) {
+            if !candidates.is_compatible(entry) || !supports(entry) {
                 return None;
             }
-            let Some(in_use) = InUse::parse(text(entry)) else {
+            let Some(in_use) = CurrentVersion::parse(text(entry)) else {
                 return Some(ExpirationOutcome::Fails(UpdateFailure::NotAVersion));
             };
             let at_most =
@@ -461,12 +480,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 })
             };
             let current = first_entries.get(text(entry)).copied().unwrap_or(entry);
-            let forces =
-                !candidates.fits(current) || !supports(current) || candidates.is_expired(current);
+            let forces = !candidates.is_compatible(current)
+                || !supports(current)
+                || candidates.is_expired(current);
             let target = strategy
-                .reaches()
-                .find_map(|scope| candidates.automatic(&in_use, scope, is_target));
-            Some(match (target, strategy.forces()) {
+                .automatic_scopes()
+                .find_map(|scope| candidates.automatic_target(&in_use, scope, is_target));
+            Some(match (target, strategy.forced_scope()) {
                 (Some(to), _) => ExpirationOutcome::Moves(range.start + to),
                 (None, _) if !forces => ExpirationOutcome::Stays,
                 (None, Ok((next, _)))
@@ -475,7 +495,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                     ExpirationOutcome::Forced
                 }
                 (None, Ok((next, fault))) if !in_place => candidates
-                    .forced(&in_use, next)
+                    .forced_target(&in_use, next)
                     .map_or(ExpirationOutcome::Fails(fault), |to| {
                         ExpirationOutcome::Moves(range.start + to)
                     }),

@@ -80,7 +80,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     pub fn settle(&self, cluster: &Cluster<'t>, at: Time) -> Vec<SimulatedWindow<'t>> {
         let mut windows = Vec::new();
         let mut cluster = cluster.clone();
-        for _ in 0..=self.most_moves(&cluster) {
+        for _ in 0..=self.max_update_windows(&cluster) {
             let plan = self.plan(&cluster, at);
             let after = cluster.after(&plan);
             windows.push(SimulatedWindow {
@@ -143,7 +143,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns an upper bound on the number of windows with updates. At worst, each component steps
     /// through every version in its list.
-    pub(crate) fn most_moves(&self, cluster: &Cluster<'_>) -> usize {
+    pub(crate) fn max_update_windows(&self, cluster: &Cluster<'_>) -> usize {
         let versions =
             self.matcher.versions().len() + self.matcher.profile().kubernetes_versions.len() + 2;
         versions.saturating_mul(2 * cluster.pools.len() + 2)
@@ -159,7 +159,7 @@ pub fn just_after(date: Time) -> Time {
 
 /// Finds a version's first expiration in a range. Returns the date (`None` if already expired) and
 /// the first second at which it is expired.
-pub(super) fn expiry(
+pub(super) fn find_expiration(
     version: &ExpirableVersion<'_>,
     now: Time,
     until: Time,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::Maintenance;
-use crate::gardener::maintenance::dead_ends::by_kubernetes;
+use crate::gardener::maintenance::dead_ends::group_by_outcome;
 use crate::gardener::maintenance::sweep::ExpirationOutcome;
 
 /// An update triggered by a version's expiration.
@@ -28,7 +28,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     pub fn ways_of_kubernetes(&self, now: Time, until: Time) -> Vec<Option<UpgradePath<'t>>> {
         let listed = &self.matcher.profile().kubernetes_versions;
         let mut paths = vec![None; listed.len()];
-        for (expiring, outcome) in self.kubernetes_ends(&self.kubernetes_line(now, until)) {
+        for (expiring, outcome) in self.kubernetes_outcomes(&self.kubernetes_timeline(now, until)) {
             if let ExpirationOutcome::Moves(to) = outcome
                 && let Some(to) = listed.get(to)
             {
@@ -49,15 +49,16 @@ impl<'t> Maintenance<'_, '_, 't> {
     pub fn ways_of_image(&self, image: usize, now: Time, until: Time) -> Vec<Vec<UpgradePath<'t>>> {
         let range = self.matcher.range_of(image);
         let mut paths = vec![Vec::new(); range.len()];
-        let timeline = self.image_line(image, now, until);
+        let timeline = self.image_timeline(image, now, until);
         if timeline.expiring.is_empty() {
             return paths;
         }
-        let kubelets = self.kubelets(image);
+        let kubelets = self.group_kubelets(image);
         let mut by_target: Vec<MachineTypesByTarget<'t>> =
             vec![BTreeMap::new(); timeline.expiring.len()];
-        for machine_group in self.machine_kinds(image) {
-            let outcomes = self.ends_of_all(image, &timeline, machine_group[0], &kubelets, false);
+        for machine_group in self.group_machine_types(image) {
+            let outcomes =
+                self.outcomes_by_kubelet(image, &timeline, machine_group[0], &kubelets, false);
             let target = |outcome| match outcome {
                 ExpirationOutcome::Moves(to) => Some(to),
                 ExpirationOutcome::Forced
@@ -65,18 +66,18 @@ impl<'t> Maintenance<'_, '_, 't> {
                 | ExpirationOutcome::Fails(_) => None,
             };
             for (number, by_target) in by_target.iter_mut().enumerate() {
-                for path in by_kubernetes(&kubelets, &outcomes, number, target) {
+                for path in group_by_outcome(&kubelets, &outcomes, number, target) {
                     by_target.entry(path).or_default().extend(&machine_group);
                 }
             }
         }
         for (expiring, by_target) in timeline.expiring.iter().zip(by_target) {
-            paths[expiring.entry] = self.in_order(by_target, expiring.date);
+            paths[expiring.entry] = self.build_paths(by_target, expiring.date);
         }
         paths
     }
 
-    fn in_order(
+    fn build_paths(
         &self,
         by_target: MachineTypesByTarget<'t>,
         date: Option<Time>,
@@ -85,7 +86,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             machines.sort_unstable();
             UpgradePath {
                 date,
-                to: self.text(to),
+                to: self.version_text(to),
                 machines,
                 kubernetes,
             }

@@ -121,7 +121,7 @@ impl<'a, 't> Matcher<'a, 't> {
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
     ) -> PairVerdict {
-        Self::verdict_of(self.answer(machine, version), machine, version)
+        Self::decide_verdict(self.answer(machine, version), machine, version)
     }
 
     /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in
@@ -133,10 +133,10 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'_, '_>,
         demand: WorkerRequirements,
     ) -> PairVerdict {
-        Self::verdict_of(self.answer_for(machine, version, demand), machine, version)
+        Self::decide_verdict(self.answer_for(machine, version, demand), machine, version)
     }
 
-    fn verdict_of(
+    fn decide_verdict(
         compatibility: &PairCompatibility,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -189,13 +189,13 @@ pub fn ask<'m, 'a, 't>(
     origins: ValueOrigins<'a, 't>,
     request: &MatchRequest<'_>,
 ) -> MatchResults<'m, 'a, 't> {
-    let versions = version_groups(matcher, origins, &request.images, &request.versions);
+    let versions = group_versions(matcher, origins, &request.images, &request.versions);
     let active = |version: &usize| matcher.current(*version, request.now).is_active();
     let active: BTreeSet<usize> = request.versions.iter().copied().filter(active).collect();
-    let machines = machine_groups(matcher, origins, request);
+    let machines = group_machine_types(matcher, origins, request);
     let machines = machines
         .into_iter()
-        .map(|machines| machine_group(matcher, machines, (&versions, &active), request))
+        .map(|machines| evaluate_group(matcher, machines, (&versions, &active), request))
         .collect();
     MatchResults {
         asked: request.asked,
@@ -204,7 +204,7 @@ pub fn ask<'m, 'a, 't>(
     }
 }
 
-fn machine_group<'m, 'a, 't>(
+fn evaluate_group<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machines: Vec<usize>,
     (versions, active): (&BTreeMap<usize, ImageVersions>, &BTreeSet<usize>),
@@ -252,7 +252,7 @@ fn machine_group<'m, 'a, 't>(
 }
 
 /// Groups equivalent machine types, in order of first occurrence.
-fn machine_groups<'a, 't>(
+fn group_machine_types<'a, 't>(
     matcher: &Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
     request: &MatchRequest<'_>,
@@ -272,7 +272,7 @@ fn machine_groups<'a, 't>(
         let usable = machine.machine_type.usable.value;
         (machine.class, usable, origins, lacking)
     };
-    grouped(&request.machines, key)
+    group_by_key(&request.machines, key)
 }
 
 /// The versions of an image.
@@ -283,7 +283,7 @@ struct ImageVersions {
     groups: Vec<Vec<usize>>,
 }
 
-fn version_groups<'a, 't>(
+fn group_versions<'a, 't>(
     matcher: &Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
     images: &[usize],
@@ -306,8 +306,8 @@ fn version_groups<'a, 't>(
         (matcher.versions()[index].class, origins)
     };
     let sorted = by_image.into_iter().map(|(image, mut all)| {
-        newest_first(matcher, &mut all);
-        let groups = grouped(&all, key);
+        sort_newest_first(matcher, &mut all);
+        let groups = group_by_key(&all, key);
         let group_indices: BTreeMap<usize, usize> = groups
             .iter()
             .enumerate()
@@ -320,7 +320,7 @@ fn version_groups<'a, 't>(
     sorted.collect()
 }
 
-fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
+fn group_by_key<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
     let mut positions: BTreeMap<K, usize> = BTreeMap::new();
     let mut groups: Vec<Vec<usize>> = Vec::new();
     let mut seen = BTreeSet::new();
@@ -335,7 +335,7 @@ fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize
 }
 
 /// Sorts an image's version indices newest first, with invalid versions last.
-fn newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
+fn sort_newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
     // An invalid version is `None`, which is less than any other.
     versions.sort_by_cached_key(|index| {
         let text = *matcher.versions()[*index].version.version();

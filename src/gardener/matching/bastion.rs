@@ -115,11 +115,11 @@ impl BastionSelection<'_> {
 #[must_use]
 pub fn select_bastion<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BastionSelection<'t> {
     let mut bastion = BastionSelection::default();
-    bastion.fault = fill(&mut bastion, matcher, now).err();
+    bastion.fault = select_entries(&mut bastion, matcher, now).err();
     bastion
 }
 
-fn fill<'t>(
+fn select_entries<'t>(
     bastion: &mut BastionSelection<'t>,
     matcher: &Matcher<'_, 't>,
     now: Time,
@@ -127,7 +127,7 @@ fn fill<'t>(
     let profile = matcher.profile();
     let written = profile.bastion.as_ref();
     let named_image = written.and_then(|bastion| bastion.machine_image);
-    bastion.wanted = wanted(matcher, now);
+    bastion.wanted = list_supported_architectures(matcher, now);
 
     let machines = matcher.machines();
     let by_name = |index| BastionChoice {
@@ -141,7 +141,7 @@ fn fill<'t>(
                 .position(|machine| *machine.machine_type.name == *name);
             by_name(index.ok_or(NoBastion::UnknownMachineType(*name))?)
         }
-        None => smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
+        None => select_smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
     };
     bastion.machine = Some(machine);
     let machine = &machines[machine.index];
@@ -183,7 +183,7 @@ fn fill<'t>(
             by_name(index)
         }
         None => BastionChoice {
-            index: highest(matcher, versions, compatible).ok_or(NoBastion::NoVersion)?,
+            index: select_highest(matcher, versions, compatible).ok_or(NoBastion::NoVersion)?,
             by: BastionChoiceReason::Highest,
         },
     };
@@ -245,7 +245,7 @@ pub fn machine_exclusions(
     exclusions
 }
 
-fn smallest(
+fn select_smallest(
     machines: &[IndexedMachineType<'_, '_>],
     architectures: &BTreeSet<&str>,
 ) -> Option<BastionChoice> {
@@ -261,7 +261,7 @@ fn smallest(
 
 /// Collects the architectures of versions explicitly classified as supported, restricted to the
 /// image and version in `spec.bastion` if set.
-fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
+fn list_supported_architectures<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
     let named = matcher
         .profile()
         .bastion
@@ -279,19 +279,19 @@ fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
         .versions()
         .iter()
         .filter(is_named)
-        .filter(|version| is_classified(version.version, now));
+        .filter(|version| is_explicitly_supported(version.version, now));
     versions
         .flat_map(|version| version.architectures.iter().copied())
         .collect()
 }
 
-fn is_classified(version: &MachineImageVersion<'_>, now: Time) -> bool {
+fn is_explicitly_supported(version: &MachineImageVersion<'_>, now: Time) -> bool {
     version.expirable.classification.is_some()
         && version.expirable.classification_at(now) == Classification::Supported
 }
 
 /// Returns the highest eligible version. The first entry wins a tie.
-fn highest(
+fn select_highest(
     matcher: &Matcher<'_, '_>,
     versions: Range<usize>,
     compatible: impl Fn(usize) -> bool,

@@ -82,7 +82,7 @@ impl<'a, 't> ValueOrigins<'a, 't> {
             }];
         }
         let converted = written.is_some_and(|written| written.capabilities.is_empty());
-        sides(matcher, converted, |name| {
+        collect_values(matcher, converted, |name| {
             matcher.values(&machine.machine_type.capabilities, name)
         })
     }
@@ -110,7 +110,7 @@ impl<'a, 't> ValueOrigins<'a, 't> {
             .capability_flavors
             .iter()
             .map(|flavor| {
-                sides(matcher, converted, |name| {
+                collect_values(matcher, converted, |name| {
                     matcher.flavor_values(&flavor.capabilities, name)
                 })
             })
@@ -126,7 +126,7 @@ fn written_or_default(written: bool) -> ValuesOrigin {
     }
 }
 
-fn sides<'t>(
+fn collect_values<'t>(
     matcher: &Matcher<'_, 't>,
     converted: bool,
     values: impl Fn(&str) -> CapabilityValues<'t>,

@@ -55,10 +55,10 @@ pub struct Matcher<'a, 't> {
     version_classes: Vec<usize>,
     /// Match results by version class, then machine type class. Computed lazily, because a run may
     /// need only a few versions.
-    answers: Vec<OnceLock<Vec<PairCompatibility>>>,
+    results: Vec<OnceLock<Vec<PairCompatibility>>>,
     /// Match results by worker requirement index, then version class. Empty unless the preview is
     /// enabled.
-    for_workers: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
+    worker_results: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
     /// The worker pool requirements applied to all queries, if any.
     demand: Option<WorkerRequirements>,
 }
@@ -171,7 +171,7 @@ pub enum ValuesOrigin {
 }
 
 /// Records an occurrence of `name` and returns the updated count.
-pub(crate) fn nth<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K) -> usize {
+pub(crate) fn count_occurrence<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K) -> usize {
     let number = counts.entry(name).or_default();
     *number += 1;
     *number
@@ -189,7 +189,7 @@ impl<'a, 't> Matcher<'a, 't> {
         let mut machines = Vec::with_capacity(profile.machine_types.len());
         for (index, machine_type) in profile.machine_types.iter().enumerate() {
             let row = layout.machine_row(&machine_type.capabilities);
-            let architecture = architecture::of_machine_type(machine_type, &vocabulary);
+            let architecture = architecture::resolve_for_machine_type(machine_type, &vocabulary);
             let class = *machine_keys
                 .entry((row.clone(), architecture))
                 .or_insert_with(|| {
@@ -198,7 +198,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 });
             machines.push(IndexedMachineType {
                 machine_type,
-                nth: nth(&mut machine_names, *machine_type.name),
+                nth: count_occurrence(&mut machine_names, *machine_type.name),
                 row,
                 architecture,
                 class,
@@ -214,7 +214,7 @@ impl<'a, 't> Matcher<'a, 't> {
                     .iter()
                     .map(|flavor| layout.row(&flavor.capabilities))
                     .collect();
-                let architectures = architecture::of_version(version, &vocabulary);
+                let architectures = architecture::list_for_version(version, &vocabulary);
                 let class = *version_keys
                     .entry((flavors.clone(), architectures.clone()))
                     .or_insert_with(|| {
@@ -226,14 +226,14 @@ impl<'a, 't> Matcher<'a, 't> {
                     image_index,
                     version,
                     version_index,
-                    nth: nth(&mut version_names, (*image.name, *version.version())),
+                    nth: count_occurrence(&mut version_names, (*image.name, *version.version())),
                     flavors,
                     architectures,
                     class,
                 });
             }
         }
-        let answers = unanswered(version_classes.len());
+        let answers = empty_cache(version_classes.len());
         Self {
             profile,
             vocabulary,
@@ -242,8 +242,8 @@ impl<'a, 't> Matcher<'a, 't> {
             versions,
             machine_classes,
             version_classes,
-            answers,
-            for_workers: Vec::new(),
+            results: answers,
+            worker_results: Vec::new(),
             demand: None,
         }
     }
@@ -253,8 +253,8 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
         let mut matcher = Self::new(profile);
-        matcher.for_workers = (0..WorkerRequirements::COUNT)
-            .map(|_| unanswered(matcher.version_classes.len()))
+        matcher.worker_results = (0..WorkerRequirements::COUNT)
+            .map(|_| empty_cache(matcher.version_classes.len()))
             .collect();
         matcher
     }
@@ -345,14 +345,16 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Matches a machine type class against a version class.
     #[must_use]
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
-        let results = self.answers[version].get_or_init(|| {
+        let results = self.results[version].get_or_init(|| {
             let version = &self.versions[self.version_classes[version]];
             let machines = self
                 .machine_classes
                 .iter()
                 .map(|index| &self.machines[*index]);
             machines
-                .map(|machine| self.work_out_for(&machine.row, machine, version, self.demand))
+                .map(|machine| {
+                    self.compute_compatibility(&machine.row, machine, version, self.demand)
+                })
                 .collect()
         });
         &results[machine]
@@ -367,7 +369,7 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'_, '_>,
         demand: WorkerRequirements,
     ) -> &PairCompatibility {
-        let Some(cached) = self.for_workers.get(demand.number()) else {
+        let Some(cached) = self.worker_results.get(demand.number()) else {
             return self.answer(machine, version);
         };
         let results = cached[version.class].get_or_init(|| {
@@ -375,7 +377,7 @@ impl<'a, 't> Matcher<'a, 't> {
             let version = &self.versions[self.version_classes[version.class]];
             let narrowed = |machine: &usize| {
                 let machine = &self.machines[*machine];
-                self.work_out_for(
+                self.compute_compatibility(
                     &machine.row.common(&required),
                     machine,
                     version,
@@ -394,7 +396,7 @@ impl<'a, 't> Matcher<'a, 't> {
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
     ) -> MatchExplanation<'t> {
-        self.reasons_of(&machine.row, machine, version, self.demand)
+        self.explain_row(&machine.row, machine, version, self.demand)
     }
 
     /// Explains a match result for a worker pool.
@@ -405,16 +407,16 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'a, 't>,
         demand: WorkerRequirements,
     ) -> MatchExplanation<'t> {
-        if self.for_workers.is_empty() {
+        if self.worker_results.is_empty() {
             return self.reasons(machine, version);
         }
         let row = machine
             .row
             .common(&self.layout.machine_row(&demand.capabilities()));
-        self.reasons_of(&row, machine, version, Some(demand))
+        self.explain_row(&row, machine, version, Some(demand))
     }
 
-    fn reasons_of(
+    fn explain_row(
         &self,
         row: &CapabilityRow<'t>,
         machine: &IndexedMachineType<'a, 't>,
@@ -438,7 +440,7 @@ impl<'a, 't> Matcher<'a, 't> {
         let flavors =
             if self.vocabulary.is_empty() || version.flavors.is_empty() && demand.is_none() {
                 let conflict = (!self.answer(machine, version).compatible)
-                    .then(|| self.legacy_clash(machine, version));
+                    .then(|| self.legacy_conflict(machine, version));
                 vec![conflict.into_iter().collect()]
             } else if version.flavors.is_empty() {
                 let defaults = Capabilities::new();
@@ -508,7 +510,7 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Checks for an architecture conflict, the only kind in the legacy format.
-    fn legacy_clash(
+    fn legacy_conflict(
         &self,
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
@@ -531,7 +533,7 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// `row` is the intersection of the machine type's and the worker pool's capabilities.
-    fn work_out_for(
+    fn compute_compatibility(
         &self,
         row: &CapabilityRow<'t>,
         machine: &IndexedMachineType<'a, 't>,
@@ -570,7 +572,7 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 }
 
-fn unanswered(versions: usize) -> Vec<OnceLock<Vec<PairCompatibility>>> {
+fn empty_cache(versions: usize) -> Vec<OnceLock<Vec<PairCompatibility>>> {
     (0..versions).map(|_| OnceLock::new()).collect()
 }
 

@@ -80,13 +80,13 @@ impl Query {
     pub fn look_up(&self, matcher: &Matcher<'_, '_>) -> ResolvedQuery {
         let mut missing = BTreeSet::new();
         let machine_types = matcher.names(QueriedKind::MachineType);
-        let machines = among(
+        let machines = match_names(
             &machine_types,
             &self.machine_types,
             QueriedKind::MachineType,
             &mut missing,
         );
-        let images = among(
+        let images = match_names(
             &matcher.names(QueriedKind::Image),
             &self.images,
             QueriedKind::Image,
@@ -145,7 +145,7 @@ impl Query {
     }
 }
 
-fn among(
+fn match_names(
     names: &[&str],
     patterns: &[NamePattern],
     what: QueriedKind,

@@ -78,41 +78,41 @@ impl ProfileOverrides {
         sources: &MergeProvenance,
         kubernetes: impl Iterator<Item = &'n str>,
     ) -> Self {
-        let kubernetes_versions = |spec| list(spec, "kubernetes", Some("versions"));
-        let known = by_key(kubernetes_versions(alone), "version");
+        let kubernetes_versions = |spec| read_list(spec, "kubernetes", Some("versions"));
+        let known = index_by_key(kubernetes_versions(alone), "version");
         let ignored = kubernetes
             .filter(|version| !known.contains_key(version))
             .map(str::to_owned)
             .collect();
-        let both = |name| [alone, merged].map(|spec| list(spec, name, None));
+        let both = |name| [alone, merged].map(|spec| read_list(spec, name, None));
         let versions = [alone, merged].map(kubernetes_versions);
         let lists = [
             (
                 "kubernetes.versions",
-                compare(versions, &sources.kubernetes, "version"),
+                compare_entries(versions, &sources.kubernetes, "version"),
             ),
             (
                 "machineImages",
-                images(both("machineImages"), &sources.machine_images),
+                compare_images(both("machineImages"), &sources.machine_images),
             ),
             (
                 "machineTypes",
-                compare(both("machineTypes"), &sources.machine_types, "name"),
+                compare_entries(both("machineTypes"), &sources.machine_types, "name"),
             ),
             (
                 "volumeTypes",
-                compare(both("volumeTypes"), &sources.volume_types, "name"),
+                compare_entries(both("volumeTypes"), &sources.volume_types, "name"),
             ),
         ];
         let mut limits = Vec::new();
-        differences("", alone.get("limits"), merged.get("limits"), &mut limits);
+        collect_differences("", alone.get("limits"), merged.get("limits"), &mut limits);
         Self {
             lists: lists
                 .into_iter()
                 .filter(|(_, changes)| !changes.is_empty())
                 .collect(),
             limits,
-            bundle: bundle(alone, merged),
+            bundle: compare_bundles(alone, merged),
             ignored,
         }
     }
@@ -126,25 +126,25 @@ impl ProfileOverrides {
     }
 }
 
-fn list<'m>(spec: &'m Map<String, Json>, name: &str, inner: Option<&str>) -> &'m [Json] {
+fn read_list<'m>(spec: &'m Map<String, Json>, name: &str, inner: Option<&str>) -> &'m [Json] {
     let value = spec
         .get(name)
         .and_then(|value| inner.map_or(Some(value), |inner| value.get(inner)));
     value.and_then(Json::as_array).map_or(&[], Vec::as_slice)
 }
 
-fn key<'j>(entry: &'j Json, key: &str) -> &'j str {
+fn read_key<'j>(entry: &'j Json, key: &str) -> &'j str {
     entry.get(key).and_then(Json::as_str).unwrap_or_default()
 }
 
 /// Indexes entries by key. The last duplicate wins, as in the merge.
-fn by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
+fn index_by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
     list.iter()
-        .map(|entry| (self::key(entry, key), entry))
+        .map(|entry| (self::read_key(entry, key), entry))
         .collect()
 }
 
-fn how(source: EntryProvenance) -> Option<OverrideKind> {
+fn to_override_kind(source: EntryProvenance) -> Option<OverrideKind> {
     match source {
         EntryProvenance::Parent => None,
         EntryProvenance::Child => Some(OverrideKind::Added),
@@ -153,23 +153,23 @@ fn how(source: EntryProvenance) -> Option<OverrideKind> {
     }
 }
 
-fn compare(
+fn compare_entries(
     [before, after]: [&[Json]; 2],
     sources: &[MergedEntry],
     name: &str,
 ) -> Vec<EntryOverride> {
-    let known = by_key(before, name);
+    let known = index_by_key(before, name);
     let changes = after.iter().zip(sources).filter_map(|(entry, source)| {
-        let how = how(source.source)?;
+        let how = to_override_kind(source.source)?;
         let mut fields = Vec::new();
         if let Some(before) = known
-            .get(key(entry, name))
+            .get(read_key(entry, name))
             .filter(|_| how != OverrideKind::Added)
         {
-            differences("", Some(before), Some(entry), &mut fields);
+            collect_differences("", Some(before), Some(entry), &mut fields);
         }
         Some(EntryOverride {
-            name: key(entry, name).to_owned(),
+            name: read_key(entry, name).to_owned(),
             how,
             fields,
             versions: Vec::new(),
@@ -178,15 +178,15 @@ fn compare(
     changes.collect()
 }
 
-fn images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<EntryOverride> {
-    let known = by_key(before, "name");
+fn compare_images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<EntryOverride> {
+    let known = index_by_key(before, "name");
     let changes = after.iter().zip(sources).filter_map(|(image, entry)| {
-        let (name, how) = (key(image, "name"), how(entry.source)?);
+        let (name, how) = (read_key(image, "name"), to_override_kind(entry.source)?);
         let before = known.get(name).filter(|_| how != OverrideKind::Added);
         let mut fields = Vec::new();
         if let Some(before) = before {
             let [before, after] = [*before, image].map(without_versions);
-            differences("", Some(&before), Some(&after), &mut fields);
+            collect_differences("", Some(&before), Some(&after), &mut fields);
         }
         let versions = [before.copied(), Some(image)].map(|image| {
             let versions = image.and_then(|image| image["versions"].as_array());
@@ -196,7 +196,7 @@ fn images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<EntryOve
             name: name.to_owned(),
             how,
             fields,
-            versions: compare(versions, &entry.versions, "version"),
+            versions: compare_entries(versions, &entry.versions, "version"),
         })
     });
     changes.collect()
@@ -211,7 +211,7 @@ fn without_versions(image: &Json) -> Json {
 }
 
 /// Collects the fields that differ between two values. Lists are compared atomically.
-fn differences(
+fn collect_differences(
     path: &str,
     before: Option<&Json>,
     after: Option<&Json>,
@@ -234,7 +234,7 @@ fn differences(
             } else {
                 format!("{path}.{name}")
             };
-            differences(&inner, old.get(name), new.get(name), changes);
+            collect_differences(&inner, old.get(name), new.get(name), changes);
         }
         return;
     }
@@ -245,7 +245,10 @@ fn differences(
     });
 }
 
-fn bundle(alone: &Map<String, Json>, merged: &Map<String, Json>) -> Option<CaBundleAddition> {
+fn compare_bundles(
+    alone: &Map<String, Json>,
+    merged: &Map<String, Json>,
+) -> Option<CaBundleAddition> {
     let text = |spec: &Map<String, Json>| {
         spec.get("caBundle")
             .and_then(Json::as_str)

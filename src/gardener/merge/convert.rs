@@ -12,19 +12,19 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 /// and to the legacy format otherwise.
 pub fn convert_to_parent_format<'t>(profile: &mut CloudProfile<'t>, vocabulary: &Vocabulary<'t>) {
     if vocabulary.is_empty() {
-        versions_mut(profile).for_each(legacy_version);
+        versions_mut(profile).for_each(convert_version_to_legacy);
         for machine_type in &mut profile.machine_types.value {
-            legacy_machine_type(machine_type);
+            convert_machine_type_to_legacy(machine_type);
         }
     } else {
-        versions_mut(profile).for_each(version_with_flavors);
+        versions_mut(profile).for_each(add_flavors);
         for machine_type in &mut profile.machine_types.value {
-            machine_type_with_capabilities(machine_type, vocabulary);
+            add_capabilities(machine_type, vocabulary);
         }
     }
 }
 
-fn version_with_flavors(version: &mut MachineImageVersion<'_>) {
+fn add_flavors(version: &mut MachineImageVersion<'_>) {
     if version.capability_flavors.is_empty() {
         let at = version.at();
         let architectures = version.architectures.iter();
@@ -33,10 +33,7 @@ fn version_with_flavors(version: &mut MachineImageVersion<'_>) {
     }
 }
 
-fn machine_type_with_capabilities<'t>(
-    machine_type: &mut MachineType<'t>,
-    vocabulary: &Vocabulary<'t>,
-) {
+fn add_capabilities<'t>(machine_type: &mut MachineType<'t>, vocabulary: &Vocabulary<'t>) {
     if machine_type.capabilities.is_empty() {
         let legacy = machine_type.architecture;
         let value = match vocabulary.architectures() {
@@ -50,14 +47,14 @@ fn machine_type_with_capabilities<'t>(
     }
 }
 
-fn legacy_version(version: &mut MachineImageVersion<'_>) {
+fn convert_version_to_legacy(version: &mut MachineImageVersion<'_>) {
     if version.architectures.is_empty() {
         version.architectures.value = architecture::named_by_flavors(version);
     }
     version.capability_flavors.value.clear();
 }
 
-fn legacy_machine_type(machine_type: &mut MachineType<'_>) {
+fn convert_machine_type_to_legacy(machine_type: &mut MachineType<'_>) {
     if machine_type.architecture.is_none()
         && let Some(first) = declared_values(&machine_type.capabilities, ARCHITECTURE).first()
     {

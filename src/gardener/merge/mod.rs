@@ -78,7 +78,7 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
     let machine_types = profile.machine_types.value.iter_mut();
     for (machine_type, entry) in machine_types.zip(&mut sources.machine_types) {
         // A capability whose only value is the empty string is treated as unset.
-        let determined = architecture::of_machine_type(machine_type, &vocabulary)
+        let determined = architecture::resolve_for_machine_type(machine_type, &vocabulary)
             .filter(|name| !name.is_empty());
         if determined.is_none() || machine_type.architecture.is_none() {
             let span = machine_type.architecture.span;
@@ -91,7 +91,7 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
     let entries = entries.flat_map(|image| &mut image.versions);
     for (version, entry) in versions_mut(profile).zip(entries) {
         if version.architectures.is_empty() {
-            let mut architectures = architecture::of_flavors(version, &vocabulary);
+            let mut architectures = architecture::list_for_flavors(version, &vocabulary);
             if architectures.is_empty() {
                 let span = version.architectures.span;
                 architectures = vec![Spanned::new(DEFAULT_ARCHITECTURE, span)];

@@ -33,7 +33,7 @@ impl DroppedVersions {
     /// expired image versions. Image versions that are not yet available are kept.
     #[must_use]
     pub fn on_create(profile: &CloudProfile<'_>, now: Time) -> Self {
-        Self::unless(profile, |image, version| {
+        Self::from_predicate(profile, |image, version| {
             let current = version.classification_at(now);
             match image {
                 None => current.is_active(),
@@ -51,7 +51,8 @@ impl DroppedVersions {
         now: Time,
     ) -> Self {
         let stored = StoredVersionIndex::new(before);
-        let mut dropped = Self::unless(profile, |image, version| stored.keeps(image, version, now));
+        let mut dropped =
+            Self::from_predicate(profile, |image, version| stored.keeps(image, version, now));
         for (position, image) in profile.machine_images.iter().enumerate() {
             let until = |last: usize| {
                 dropped
@@ -69,7 +70,7 @@ impl DroppedVersions {
 
     /// Collects the versions for which `keeps` is false. Its image argument is `None` for
     /// Kubernetes.
-    fn unless(
+    fn from_predicate(
         profile: &CloudProfile<'_>,
         keeps: impl Fn(Option<&str>, &ExpirableVersion<'_>) -> bool,
     ) -> Self {
@@ -91,17 +92,17 @@ impl DroppedVersions {
 
     /// Removes the dropped entries from the profile.
     pub fn take_from(&self, profile: &mut CloudProfile<'_>) {
-        remove(
+        remove_indices(
             &mut profile.kubernetes_versions.value,
             self.kubernetes.iter().copied(),
         );
         for image_versions in self.versions.chunk_by(|a, b| a.0 == b.0) {
             if let Some(image) = profile.machine_images.value.get_mut(image_versions[0].0) {
                 let removed = image_versions.iter().map(|(_, index)| *index);
-                remove(&mut image.versions.value, removed);
+                remove_indices(&mut image.versions.value, removed);
             }
         }
-        remove(
+        remove_indices(
             &mut profile.machine_images.value,
             self.images.iter().copied(),
         );
@@ -147,7 +148,7 @@ impl DroppedVersions {
 }
 
 /// Removes the elements at the given indices.
-pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
+pub(super) fn remove_indices<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
     let removed: BTreeSet<usize> = positions.collect();
     let mut position = 0..;
     list.retain(|_| {
@@ -198,7 +199,7 @@ pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
 
 /// The previously stored versions, keyed by image name (`None` for Kubernetes).
 struct StoredVersionIndex<'a> {
-    all: bool,
+    keeps_all: bool,
     versions: BTreeSet<(Option<&'a str>, &'a str)>,
 }
 
@@ -216,13 +217,13 @@ impl<'a> StoredVersionIndex<'a> {
             }
         }
         Self {
-            all: matches!(before, PreviousState::Unknown),
+            keeps_all: matches!(before, PreviousState::Unknown),
             versions,
         }
     }
 
     fn keeps(&self, image: Option<&str>, version: &ExpirableVersion<'_>, now: Time) -> bool {
-        self.all
+        self.keeps_all
             || version.classification_at(now).is_active()
             || self.versions.contains(&(image, *version.version))
     }

@@ -27,7 +27,7 @@ pub fn render(
     parent: RawObject<'_>,
     child: RawObject<'_>,
 ) -> Map<String, Json> {
-    let mut spec = lists(&merged.profile, parent, child);
+    let mut spec = render_spec(&merged.profile, parent, child);
     if let Some(added) = child.text("caBundle") {
         let bundle = format!("{}{added}", parent.text("caBundle").unwrap_or_default());
         spec.insert("caBundle".to_owned(), Json::from(bundle));
@@ -42,7 +42,7 @@ pub fn render(
     if let (Some(limits), Some(limit)) = (&mut limits, merged.profile.max_nodes_total.value) {
         limits.insert("maxNodesTotal".to_owned(), Json::from(limit));
     }
-    put(&mut spec, "limits", limits.map(Json::Object));
+    set_or_remove(&mut spec, "limits", limits.map(Json::Object));
     spec
 }
 
@@ -50,11 +50,11 @@ pub fn render(
 /// defaulted architectures (see [`super::alone`]).
 #[must_use]
 pub fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
-    lists(&parent.profile, raw, raw)
+    render_spec(&parent.profile, raw, raw)
 }
 
 /// The parent's spec with the lists of the merged profile.
-fn lists(
+fn render_spec(
     profile: &CloudProfile<'_>,
     parent: RawObject<'_>,
     child: RawObject<'_>,
@@ -64,10 +64,10 @@ fn lists(
         Some(node) => {
             canonical::object_to_json(parent.tree, node, schema_type, SerializationPurpose::Print)
         }
-        None => canonical::left_out(schema_type, SerializationPurpose::Print),
+        None => canonical::omitted_object_to_json(schema_type, SerializationPurpose::Print),
     });
     spec.remove("providerConfig");
-    SpecRenderer { parent, child }.lists(profile, &mut spec);
+    SpecRenderer { parent, child }.render_lists(profile, &mut spec);
     spec
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn array_or_null(items: impl IntoIterator<Item = Json>) -> Json {
     non_empty_array(items).unwrap_or_default()
 }
 
-fn put(map: &mut Map<String, Json>, name: &str, value: Option<Json>) {
+fn set_or_remove(map: &mut Map<String, Json>, name: &str, value: Option<Json>) {
     match value {
         Some(value) => _ = map.insert(name.to_owned(), value),
         None => _ = map.remove(name),
@@ -123,25 +123,34 @@ struct SpecRenderer<'a> {
 }
 
 impl SpecRenderer<'_> {
-    fn lists(&self, profile: &CloudProfile<'_>, spec: &mut Map<String, Json>) {
+    fn render_lists(&self, profile: &CloudProfile<'_>, spec: &mut Map<String, Json>) {
         let versions = profile.kubernetes_versions.iter();
-        let versions = versions.map(|version| self.kubernetes(version));
+        let versions = versions.map(|version| self.render_kubernetes(version));
         let mut kubernetes = Map::new();
-        put(&mut kubernetes, "versions", non_empty_array(versions));
+        set_or_remove(&mut kubernetes, "versions", non_empty_array(versions));
         spec.insert("kubernetes".to_owned(), Json::Object(kubernetes));
-        let images = profile.machine_images.iter().map(|image| self.image(image));
+        let images = profile
+            .machine_images
+            .iter()
+            .map(|image| self.render_image(image));
         spec.insert("machineImages".to_owned(), array_or_null(images));
         let machine_types = profile.machine_types.iter();
-        let machine_types = machine_types.map(|machine_type| self.machine_type(machine_type));
+        let machine_types =
+            machine_types.map(|machine_type| self.render_machine_type(machine_type));
         spec.insert("machineTypes".to_owned(), array_or_null(machine_types));
         let volume_types = profile.volume_types.iter();
-        let volume_types = volume_types.map(|volume_type| self.volume_type(volume_type));
-        put(spec, "volumeTypes", non_empty_array(volume_types));
+        let volume_types = volume_types.map(|volume_type| self.render_volume_type(volume_type));
+        set_or_remove(spec, "volumeTypes", non_empty_array(volume_types));
     }
 
     /// Renders an entry as written in its source manifest. Callers restore the merge key, because
     /// strict decoding may reject it, as with an unquoted `version: 1.30`.
-    fn written(&self, span: Span, node: Option<NodeId>, path: &[&str]) -> Map<String, Json> {
+    fn render_as_written(
+        &self,
+        span: Span,
+        node: Option<NodeId>,
+        path: &[&str],
+    ) -> Map<String, Json> {
         let raw = if span.is_elsewhere() {
             self.parent
         } else {
@@ -153,32 +162,33 @@ impl SpecRenderer<'_> {
         })
     }
 
-    fn expirable(&self, version: &ExpirableVersion<'_>, path: &[&str]) -> Map<String, Json> {
-        let mut map = self.written(version.at, version.node, path);
+    fn render_expirable(&self, version: &ExpirableVersion<'_>, path: &[&str]) -> Map<String, Json> {
+        let mut map = self.render_as_written(version.at, version.node, path);
         map.insert("version".to_owned(), Json::from(*version.version));
         let date = version.expiration_date.time();
         let date = date.map(|time| Json::from(time.to_string()));
-        put(&mut map, "expirationDate", date);
+        set_or_remove(&mut map, "expirationDate", date);
         map
     }
 
-    fn kubernetes(&self, version: &ExpirableVersion<'_>) -> Json {
-        Json::Object(self.expirable(version, &["spec", "kubernetes", "versions"]))
+    fn render_kubernetes(&self, version: &ExpirableVersion<'_>) -> Json {
+        Json::Object(self.render_expirable(version, &["spec", "kubernetes", "versions"]))
     }
 
-    fn image(&self, image: &MachineImage<'_>) -> Json {
+    fn render_image(&self, image: &MachineImage<'_>) -> Json {
         let mut map = Map::new();
         map.insert("name".to_owned(), Json::from(*image.name));
         let versions = image.versions.iter();
-        let versions = versions.map(|version| self.image_version(version));
+        let versions = versions.map(|version| self.render_image_version(version));
         map.insert("versions".to_owned(), array_or_null(versions));
         let strategy = image.update_strategy.map(Json::from);
-        put(&mut map, "updateStrategy", strategy);
+        set_or_remove(&mut map, "updateStrategy", strategy);
         Json::Object(map)
     }
 
-    fn image_version(&self, version: &MachineImageVersion<'_>) -> Json {
-        let mut map = self.expirable(&version.expirable, &["spec", "machineImages", "versions"]);
+    fn render_image_version(&self, version: &MachineImageVersion<'_>) -> Json {
+        let mut map =
+            self.render_expirable(&version.expirable, &["spec", "machineImages", "versions"]);
         // The manifest may contain fields that preparation removed.
         if version.cri.is_empty() {
             map.remove("cri");
@@ -187,30 +197,31 @@ impl SpecRenderer<'_> {
             map.insert("cri".to_owned(), cri.collect());
         }
         let architectures = version.architectures.iter().map(|name| name.value.into());
-        put(&mut map, "architectures", non_empty_array(architectures));
+        set_or_remove(&mut map, "architectures", non_empty_array(architectures));
         let flavors = version.capability_flavors.iter();
         let flavors = flavors.map(|flavor| canonical::capabilities_to_json(&flavor.capabilities));
-        put(&mut map, "capabilityFlavors", non_empty_array(flavors));
+        set_or_remove(&mut map, "capabilityFlavors", non_empty_array(flavors));
         Json::Object(map)
     }
 
-    fn machine_type(&self, machine_type: &MachineType<'_>) -> Json {
+    fn render_machine_type(&self, machine_type: &MachineType<'_>) -> Json {
         let path = ["spec", "machineTypes"];
-        let mut map = self.written(machine_type.at, machine_type.node, &path);
+        let mut map = self.render_as_written(machine_type.at, machine_type.node, &path);
         map.insert("name".to_owned(), Json::from(*machine_type.name));
-        put(&mut map, "usable", machine_type.usable.map(Json::from));
+        set_or_remove(&mut map, "usable", machine_type.usable.map(Json::from));
         let architecture = machine_type.architecture.map(Json::from);
-        put(&mut map, "architecture", architecture);
+        set_or_remove(&mut map, "architecture", architecture);
         let capabilities = (!machine_type.capabilities.is_empty())
             .then(|| canonical::capabilities_to_json(&machine_type.capabilities));
-        put(&mut map, "capabilities", capabilities);
+        set_or_remove(&mut map, "capabilities", capabilities);
         Json::Object(map)
     }
 
-    fn volume_type(&self, volume_type: &VolumeType<'_>) -> Json {
-        let mut map = self.written(volume_type.at, volume_type.node, &["spec", "volumeTypes"]);
+    fn render_volume_type(&self, volume_type: &VolumeType<'_>) -> Json {
+        let mut map =
+            self.render_as_written(volume_type.at, volume_type.node, &["spec", "volumeTypes"]);
         map.insert("name".to_owned(), Json::from(*volume_type.name));
-        put(&mut map, "usable", volume_type.usable.map(Json::from));
+        set_or_remove(&mut map, "usable", volume_type.usable.map(Json::from));
         Json::Object(map)
     }
 }

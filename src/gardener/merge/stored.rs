@@ -6,7 +6,7 @@ use serde_json::{Map, Value as Json};
 
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::schema;
-use crate::gardener::merge::prepare::remove;
+use crate::gardener::merge::prepare::remove_indices;
 use crate::gardener::merge::{DroppedVersions, RawObject};
 
 /// Renders a defaulted NamespacedCloudProfile as JSON, without the dropped entries. If `dropped` is
@@ -23,16 +23,16 @@ pub fn stored(
     let mut map = canonical::object_to_json(object.tree, object.node, root, purpose);
     if let Some(Json::Object(spec)) = map.get_mut("spec") {
         if let Some(dropped) = dropped {
-            prepare(spec, dropped);
+            remove_dropped(spec, dropped);
         }
-        default(spec);
+        apply_defaults(spec);
     }
     map
 }
 
-fn default(spec: &mut Map<String, Json>) {
+fn apply_defaults(spec: &mut Map<String, Json>) {
     for list in ["machineTypes", "volumeTypes"] {
-        for entry in list_of(spec, list)
+        for entry in list_mut(spec, list)
             .into_iter()
             .flatten()
             .filter_map(Json::as_object_mut)
@@ -43,16 +43,16 @@ fn default(spec: &mut Map<String, Json>) {
 }
 
 /// Removes the dropped entries and empty lists.
-fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
+fn remove_dropped(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     if let Some(kubernetes) = spec.get_mut("kubernetes").and_then(Json::as_object_mut)
-        && let Some(versions) = list_of(kubernetes, "versions")
+        && let Some(versions) = list_mut(kubernetes, "versions")
     {
-        remove(versions, dropped.kubernetes.iter().copied());
+        remove_indices(versions, dropped.kubernetes.iter().copied());
         if versions.is_empty() {
             kubernetes.remove("versions");
         }
     }
-    let Some(images) = list_of(spec, "machineImages") else {
+    let Some(images) = list_mut(spec, "machineImages") else {
         return;
     };
     let mut removed: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
@@ -64,21 +64,21 @@ fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
         .enumerate()
         .filter_map(|(index, image)| Some((index, image.as_object_mut()?)))
     {
-        let Some(versions) = list_of(image, "versions") else {
+        let Some(versions) = list_mut(image, "versions") else {
             continue;
         };
-        remove(versions, removed.get(&index).into_iter().flatten().copied());
+        remove_indices(versions, removed.get(&index).into_iter().flatten().copied());
         if versions.is_empty() {
             // This field is serialized even when unset.
             image.insert("versions".to_owned(), Json::Null);
         }
     }
-    remove(images, dropped.images.iter().copied());
+    remove_indices(images, dropped.images.iter().copied());
     if images.is_empty() {
         spec.remove("machineImages");
     }
 }
 
-fn list_of<'m>(map: &'m mut Map<String, Json>, name: &str) -> Option<&'m mut Vec<Json>> {
+fn list_mut<'m>(map: &'m mut Map<String, Json>, name: &str) -> Option<&'m mut Vec<Json>> {
     map.get_mut(name)?.as_array_mut()
 }

@@ -60,7 +60,7 @@ impl Verb {
 /// Returns the verbs required to create or update an object.
 #[must_use]
 pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
-    let (new, old) = (spec(new), old.map(spec));
+    let (new, old) = (decode_spec(new), old.map(decode_spec));
     let needs = |verb: &Verb| match &old {
         // An empty list is treated as unset.
         None => new
@@ -72,7 +72,7 @@ pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
 }
 
 /// Returns the spec as decoded by the API server.
-fn spec(object: RawObject<'_>) -> Map<String, Json> {
+fn decode_spec(object: RawObject<'_>) -> Map<String, Json> {
     let schema_type = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
     object
         .spec()

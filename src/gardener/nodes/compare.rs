@@ -66,7 +66,7 @@ pub(crate) fn compare_pools<'a>(
     for pool in new_pools {
         changes.extend(match (remaining.remove(pool.state.name), hibernated) {
             (None, [_, true]) | (_, [true, true]) => None,
-            (None, _) => Some(whole_pool(pool, NodeAction::Create, timing)),
+            (None, _) => Some(change_whole_pool(pool, NodeAction::Create, timing)),
             (Some(before), [false, false]) => update_pool(before, pool, scope, timing, &operations),
             (Some(before), _) => Some(toggle_hibernation(before, pool)),
         });
@@ -74,26 +74,26 @@ pub(crate) fn compare_pools<'a>(
     let deleted = old_pools
         .into_iter()
         .filter(|pool| !hibernated[0] && remaining.contains_key(pool.state.name));
-    changes.extend(deleted.map(|pool| whole_pool(pool, NodeAction::Delete, timing)));
+    changes.extend(deleted.map(|pool| change_whole_pool(pool, NodeAction::Delete, timing)));
     changes
 }
 
 /// The changes for a new Shoot.
 pub(crate) fn create_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
-    whole_shoot(shoot, NodeAction::Create)
+    change_whole_shoot(shoot, NodeAction::Create)
 }
 
 /// The changes for a deleted Shoot.
 pub(crate) fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
-    whole_shoot(shoot, NodeAction::Delete)
+    change_whole_shoot(shoot, NodeAction::Delete)
 }
 
-fn whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
+fn change_whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
     let pools = list_pools(shoot).into_iter();
     pools
         .filter(|_| !shoot.is_hibernated())
         .map(|pool| {
-            let mut change = whole_pool(pool, action, NodeTiming::Immediate);
+            let mut change = change_whole_pool(pool, action, NodeTiming::Immediate);
             for cause in &mut change.causes {
                 (cause.kind, cause.field) = (CauseKind::WithShoot, "metadata.name".to_owned());
                 cause.place = shoot.place(field_at(shoot.object, "metadata.name"));
@@ -139,7 +139,11 @@ fn compare_zones(before: ZoneSizes<'_, '_>, after: ZoneSizes<'_, '_>) -> Vec<Zon
     zones
 }
 
-fn unchanged(pool: PoolView<'_, '_>, zones: Vec<ZoneChange>, timing: NodeTiming) -> PoolChange {
+fn change_without_action(
+    pool: PoolView<'_, '_>,
+    zones: Vec<ZoneChange>,
+    timing: NodeTiming,
+) -> PoolChange {
     PoolChange {
         name: pool.state.name.to_owned(),
         place: pool.shoot.place(pool.worker.field("name")),
@@ -153,12 +157,12 @@ fn unchanged(pool: PoolView<'_, '_>, zones: Vec<ZoneChange>, timing: NodeTiming)
     }
 }
 
-fn whole_pool(pool: PoolView<'_, '_>, action: NodeAction, timing: NodeTiming) -> PoolChange {
+fn change_whole_pool(pool: PoolView<'_, '_>, action: NodeAction, timing: NodeTiming) -> PoolChange {
     let (zones, kind) = match action {
         NodeAction::Create => (compare_zones(&[], &pool.state.zones), CauseKind::Added),
         _ => (compare_zones(&pool.state.zones, &[]), CauseKind::Removed),
     };
-    let mut change = unchanged(pool, zones, timing);
+    let mut change = change_without_action(pool, zones, timing);
     change.action = action;
     change.causes.push(NodeCause {
         effect: NodeEffect::Existence,
@@ -183,7 +187,7 @@ fn toggle_hibernation(old: PoolView<'_, '_>, new: PoolView<'_, '_>) -> PoolChang
         };
         *size = size.map(|_| NodeRange::default());
     }
-    let mut change = unchanged(new, zones, NodeTiming::Immediate);
+    let mut change = change_without_action(new, zones, NodeTiming::Immediate);
     change.causes.push(NodeCause {
         effect: NodeEffect::Resize,
         kind: if hibernates {
@@ -238,7 +242,7 @@ fn update_pool<'a>(
             _ => old.state.size,
         },
         causes,
-        ..unchanged(
+        ..change_without_action(
             new,
             compare_zones(&old.state.zones, &new.state.zones),
             timing,

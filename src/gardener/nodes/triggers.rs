@@ -62,19 +62,19 @@ const INFRASTRUCTURE: &str = "provider.infrastructureConfig";
 #[rustfmt::skip]
 pub(super) const TRIGGERS: &[Trigger] = &[
     // Core Gardener
-    row(Pool, "machine.type", Replace, is_rolling, values::written),
-    row(Pool, "volume.size", Replace, is_rolling, values::written),
-    row(Pool, "volume.type", Replace, is_rolling, values::written),
+    row(Pool, "machine.type", Replace, is_rolling, values::as_written),
+    row(Pool, "volume.size", Replace, is_rolling, values::as_written),
+    row(Pool, "volume.type", Replace, is_rolling, values::as_written),
     row(Pool, "cri.name", Replace, is_rolling, values::cri_name),
     row(Kubelet, "kubeReserved", Update, |pair| !reserves_for_system(pair), values::kube_reserved),
     row(Kubelet, "", Update, reserves_for_system, values::total_reserved),
     row(Kubelet, "evictionHard", Update, always, values::without_nulls),
-    row(Kubelet, "cpuManagerPolicy", Update, always, values::written),
-    row(Cluster, LOCAL_DNS, Replace, changes_dns_flag, values::flag),
+    row(Kubelet, "cpuManagerPolicy", Update, always, values::as_written),
+    row(Cluster, LOCAL_DNS, Replace, changes_dns_flag, values::as_flag),
     row(Cluster, "kubernetes.kubeProxy", Replace, |pair| changes_dns_flag(pair) && changes_ipvs(pair), values::kube_proxy),
 
     // Providers
-    row(Pool, "volume.encrypted", Update, |pair| pair.provider == "aws", values::written),
+    row(Pool, "volume.encrypted", Update, |pair| pair.provider == "aws", values::as_written),
     row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "aws"), values::aws_data_volumes),
     row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "azure"), values::azure_data_volumes),
     row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "gcp"), values::gcp_data_volumes),
@@ -84,10 +84,10 @@ pub(super) const TRIGGERS: &[Trigger] = &[
     row(Pool, "providerConfig", Replace, |pair| is_rolling(pair) && compares_json(pair), values::config_as_json),
     row(Pool, "providerConfig", Replace, |pair| rolls_on(pair, "openstack"), values::openstack_config),
     row(Cluster, "provider.infrastructureConfig.identity", Replace, |pair| rolls_on(pair, "azure"), values::azure_identity),
-    row(Pool, "providerConfig", Unknown, has_unknown_provider, values::written),
+    row(Pool, "providerConfig", Unknown, has_unknown_provider, values::as_written),
     row(Pool, "dataVolumes", Unknown, has_unknown_provider, values::without_empty),
-    row(Pool, "volume.encrypted", Unknown, has_unknown_provider, values::written),
-    row(Cluster, INFRASTRUCTURE, Unknown, has_unknown_provider, values::written),
+    row(Pool, "volume.encrypted", Unknown, has_unknown_provider, values::as_written),
+    row(Cluster, INFRASTRUCTURE, Unknown, has_unknown_provider, values::as_written),
 
     // Changes that keep the nodes
     row(Kubelet, "", RestartKubelet, always, values::other_kubelet_settings),
@@ -95,8 +95,8 @@ pub(super) const TRIGGERS: &[Trigger] = &[
     row(Pool, "taints", RestartKubelet, always, values::without_empty),
     row(Pool, "systemComponents", RestartKubelet, always, values::system_components),
     row(Pool, "cri.containerRuntimes", RestartKubelet, always, values::without_empty),
-    row(Pool, "caBundle", RestartKubelet, always, values::written),
-    row(Cluster, LOCAL_DNS, RestartKubelet, always, values::flag),
+    row(Pool, "caBundle", RestartKubelet, always, values::as_written),
+    row(Cluster, LOCAL_DNS, RestartKubelet, always, values::as_flag),
     row(Cluster, "kubernetes.kubeControllerManager.nodeMonitorGracePeriod", RestartKubelet, always, values::grace_period),
 ];
 

@@ -41,21 +41,23 @@ fn to_json(field: Cursor<'_>) -> Json {
 }
 
 /// Removes nulls, empty lists and empty maps from the maps in `value`.
-fn prune(value: Json) -> Json {
+fn prune_empty(value: Json) -> Json {
     match value {
         Json::Object(fields) => {
-            let fields = fields.into_iter().map(|(key, value)| (key, prune(value)));
+            let fields = fields
+                .into_iter()
+                .map(|(key, value)| (key, prune_empty(value)));
             let fields: Map<_, _> = fields.filter(|(_, value)| !value.is_null()).collect();
             (!fields.is_empty()).then_some(fields).into()
         }
         Json::Array(items) if items.is_empty() => Json::Null,
-        Json::Array(items) => items.into_iter().map(prune).collect(),
+        Json::Array(items) => items.into_iter().map(prune_empty).collect(),
         scalar => scalar,
     }
 }
 
 /// Removes the field at a JSON pointer's `parent`.
-fn remove(value: &mut Json, parent: &str, key: &str) {
+fn remove_field(value: &mut Json, parent: &str, key: &str) {
     if let Some(Json::Object(fields)) = value.pointer_mut(parent) {
         fields.remove(key);
     }
@@ -69,12 +71,12 @@ fn entries_mut<'j>(
     items.into_iter().flatten().filter_map(Json::as_object_mut)
 }
 
-pub(super) fn written(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
+pub(super) fn as_written(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     to_json(field)
 }
 
 pub(super) fn without_empty(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    prune(to_json(field))
+    prune_empty(to_json(field))
 }
 
 /// Unlike [`without_empty`], distinguishes an empty section from none.
@@ -86,7 +88,7 @@ pub(super) fn without_nulls(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     value
 }
 
-pub(super) fn flag(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
+pub(super) fn as_flag(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     field.boolean().unwrap_or(false).into()
 }
 
@@ -167,7 +169,7 @@ pub(super) fn other_kubelet_settings(kubelet: Cursor<'_>, _: &PoolView<'_, '_>) 
             let duration = field.duration().map(|value| value.to_string().into());
             (name, duration.unwrap_or_else(|| to_json(field)))
         });
-    prune(settings.collect())
+    prune_empty(settings.collect())
 }
 
 /// The labels that kubelet sets itself. The others are set through the API server.
@@ -216,15 +218,15 @@ pub(super) fn gcp_data_volumes(volumes: Cursor<'_>, _: &PoolView<'_, '_>) -> Jso
 
 pub(super) fn azure_identity(identity: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     let fields = ["name", "resourceGroup"].map(|name| (name, to_json(identity.field(name))));
-    prune(fields.into_iter().collect())
+    prune_empty(fields.into_iter().collect())
 }
 
 /// A worker config as extensions compare it for older Kubernetes versions.
 pub(super) fn config_as_json(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     let mut value = to_json(config);
-    remove(&mut value, "/nodeTemplate", "virtualCapacity");
+    remove_field(&mut value, "/nodeTemplate", "virtualCapacity");
     if value["nodeTemplate"].as_object().is_some_and(Map::is_empty) {
-        remove(&mut value, "", "nodeTemplate");
+        remove_field(&mut value, "", "nodeTemplate");
     }
     value
 }
@@ -232,9 +234,9 @@ pub(super) fn config_as_json(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
 /// The values in a worker config. The `sections` count even if they are empty.
 fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -> Json {
     let mut value = to_json(config);
-    remove(&mut value, "", "apiVersion");
-    remove(&mut value, "", "kind");
-    remove(&mut value, "/nodeTemplate", "virtualCapacity");
+    remove_field(&mut value, "", "apiVersion");
+    remove_field(&mut value, "", "kind");
+    remove_field(&mut value, "/nodeTemplate", "virtualCapacity");
     let capacity = field_at(config, "nodeTemplate.capacity");
     if let Some(Json::Object(amounts)) = value.pointer_mut("/nodeTemplate/capacity") {
         for (name, amount) in amounts {
@@ -245,7 +247,7 @@ fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -
         }
     }
     adjust(&mut value);
-    let mut fields = match prune(value) {
+    let mut fields = match prune_empty(value) {
         Json::Object(fields) => fields,
         _ => Map::new(),
     };
@@ -257,7 +259,7 @@ fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -
 
 pub(super) fn aws_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     config_values(config, &[], |value| {
-        remove(value, "/cpuOptions", "amdSevSnp");
+        remove_field(value, "/cpuOptions", "amdSevSnp");
         for interface in entries_mut(value, "networkInterfaces") {
             interface.remove("description");
             interface.entry("type").or_insert("interface".into());

@@ -33,11 +33,11 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate: |mapping, errors| REGIONAL.validate(mapping, errors, compare_legacy),
     validate_child: Some(|child, errors| REGIONAL.validate_child(child, errors)),
     merge: VersionMergeStrategy::ByVersion,
-    derive: Some(regional::last_derived),
+    derive: Some(regional::derive_from_last),
     lookup: ArtifactLookup {
         entries: EntrySelection::FirstInAFormat,
-        candidates: regional::candidates,
-        direct: Some(direct),
+        candidates: regional::add_candidates,
+        direct: Some(find_first_mapping),
         needs_name: true,
         ..ArtifactLookup::plain(LookupStrategy::Flavors)
     },
@@ -60,7 +60,10 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut 
 }
 
 /// Returns the first mapping for the region, even if its image ID is empty.
-fn direct<'a, 't>(entry: &'a ProviderVersion<'t>, region: &str) -> Option<FlavorCandidate<'a, 't>> {
+fn find_first_mapping<'a, 't>(
+    entry: &'a ProviderVersion<'t>,
+    region: &str,
+) -> Option<FlavorCandidate<'a, 't>> {
     let mapping = entry
         .regions
         .iter()

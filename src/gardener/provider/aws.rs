@@ -33,16 +33,16 @@ pub(crate) static PROVIDER: Provider = Provider {
         of_one_architecture: &["ami"],
         architecture: ArchitectureAt::Region,
     },
-    adjust: Some(ignored_architectures),
+    adjust: Some(clear_ignored_architectures),
     validate: |mapping, errors| REGIONAL.validate(mapping, errors, compare_legacy),
     validate_child: Some(|child, errors| REGIONAL.validate_child(child, errors)),
     merge: VersionMergeStrategy::ByVersion,
-    finish_version: Some(|_, version| defaulted_regions(version)),
-    derive: Some(regional::last_derived),
+    finish_version: Some(|_, version| default_regions(version)),
+    derive: Some(regional::derive_from_last),
     lookup: ArtifactLookup {
         needs_architecture: true,
         judges_shoots: true,
-        ..ArtifactLookup::by_flavor(regional::candidates)
+        ..ArtifactLookup::by_flavor(regional::add_candidates)
     },
     ..Provider::BASE
 };
@@ -58,7 +58,7 @@ static REGIONAL: RegionalProvider = RegionalProvider {
 /// A placeholder architecture that is treated as unset.
 const IGNORED: &str = "ignore";
 
-fn ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
+fn clear_ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
     for version in config.versions_mut() {
         let flavors = version.flavors.value.iter_mut();
         let in_flavors = flavors.flat_map(|flavor| &mut flavor.regions.value);
@@ -73,7 +73,7 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut 
         let Some(entry) = core.last_entry() else {
             return core.unmapped(path, errors);
         };
-        mapping::known_architecture(*architecture, &path.field("architectures"), errors);
+        mapping::validate_architecture(*architecture, &path.field("architectures"), errors);
         if !regional::has_legacy_artifact(entry, architecture.value) {
             core.report_unmapped_architecture(*architecture, path, errors);
         }
@@ -82,7 +82,7 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut 
 
 /// Mirrors decoding, which defaults the architecture of legacy region mappings and removes `ignore`
 /// from all mappings.
-fn defaulted_regions(version: &mut Map<String, Json>) {
+fn default_regions(version: &mut Map<String, Json>) {
     let drop_ignored = |region: &mut Map<String, Json>| {
         region.retain(|name, value| name != "architecture" || *value != IGNORED);
     };

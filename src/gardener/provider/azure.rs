@@ -18,7 +18,7 @@ use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{
     self, ArchitectureAt, ImageReference, ProviderFieldNames, ProviderImages, ProviderVersion,
 };
-use crate::gardener::provider::entries::{self, Architectures, VersionEntries};
+use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::lookup::{self, Artifact, ArtifactLookup, FlavorCandidate};
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
@@ -42,18 +42,18 @@ pub static PROVIDER: Provider = Provider {
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
     fields: ProviderFieldNames {
-        references: IDS,
+        references: REFERENCE_FIELDS,
         in_region: None,
-        of_one_architecture: IDS,
+        of_one_architecture: REFERENCE_FIELDS,
         architecture: ArchitectureAt::Version,
     },
     validate,
     validate_child: Some(validate_child),
     merge: VersionMergeStrategy::Appended,
-    finish_version: Some(gcp::defaulted_architecture),
-    finish: Some(machine_types_of),
-    derive: Some(flavors),
-    accelerates: Some(accelerated_networking),
+    finish_version: Some(gcp::default_architecture),
+    finish: Some(render_machine_types),
+    derive: Some(derive_flavors),
+    accelerates: Some(has_accelerated_networking),
     settings: ProviderSettings {
         of_regions: &[
             OfRegions {
@@ -78,13 +78,13 @@ pub static PROVIDER: Provider = Provider {
             (ARCHITECTURE, &ARCHITECTURES),
             (NETWORKING, &[ACCELERATED, BASIC]),
         ],
-        ..ArtifactLookup::by_flavor(candidates)
+        ..ArtifactLookup::by_flavor(add_candidates)
     },
     ..Provider::BASE
 };
 
 /// The image reference fields, in the controllers' order of precedence.
-const IDS: &[&str] = &[
+const REFERENCE_FIELDS: &[&str] = &[
     "urn",
     "communityGalleryImageID",
     "sharedGalleryImageID",
@@ -103,19 +103,19 @@ pub const BASIC: &str = "basic";
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if let Some(config) = mapping.part {
         for field in DOMAINS {
-            domain_counts(config, field, errors);
+            validate_domain_counts(config, field, errors);
         }
     }
-    mapping::some_images(mapping.config, &IMAGES, errors);
+    mapping::require_images(mapping.config, &IMAGES, errors);
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-        structure(mapping, entry, path, errors);
+        validate_entry(mapping, entry, path, errors);
     });
     if errors.is_empty() {
-        entries::compare(mapping, EmptyImages::Compared, errors);
+        entries::compare_images(mapping, EmptyImages::Compared, errors);
     }
 }
 
-fn domain_counts<'t>(config: Cursor<'t>, field: &str, errors: &mut WebhookErrors<'t>) {
+fn validate_domain_counts<'t>(config: Cursor<'t>, field: &str, errors: &mut WebhookErrors<'t>) {
     let path = PROVIDER_CONFIG.field(field);
     let counts = config.field(field).list(|count| count);
     errors.require_list(&path, &counts, "domain count");
@@ -130,7 +130,7 @@ fn domain_counts<'t>(config: Cursor<'t>, field: &str, errors: &mut WebhookErrors
     }
 }
 
-fn structure<'t>(
+fn validate_entry<'t>(
     mapping: &ImageMapping<'_, 't>,
     entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
@@ -139,8 +139,8 @@ fn structure<'t>(
     let version = entry.version;
     if !mapping.has_vocabulary() {
         entry.forbid_flavors(path, errors);
-        references(&version.references, version.at, path, errors);
-        return entries::known_architecture(version, path, errors);
+        validate_references(&version.references, version.at, path, errors);
+        return entries::validate_architecture(version, path, errors);
     }
     // The webhook reports errors in `image`, although there is no such field.
     if version.flavors.is_empty() {
@@ -148,8 +148,8 @@ fn structure<'t>(
             let kind = WebhookErrorKind::NoFormat(entry.of());
             return errors.add(&path.field("image"), version.at, kind);
         }
-        entries::known_architecture(version, path, errors);
-        return references(&version.references, version.at, path, errors);
+        entries::validate_architecture(version, path, errors);
+        return validate_references(&version.references, version.at, path, errors);
     }
     let (architecture, networking) = (version.architecture, version.accelerated_networking);
     let reference = version.references.first();
@@ -164,13 +164,13 @@ fn structure<'t>(
     }
     if legacy_fields.iter().all(Option::is_none) {
         mapping.validate_flavors(version, path, errors, |flavor, path, errors| {
-            references(&flavor.references, flavor.at, path, errors);
+            validate_references(&flavor.references, flavor.at, path, errors);
         });
     }
 }
 
 /// Validates the image reference fields of the entry or flavor at `entry_span`.
-fn references<'t>(
+fn validate_references<'t>(
     references: &[ImageReference<'t>],
     entry_span: Span,
     path: &Path<'_>,
@@ -181,7 +181,10 @@ fn references<'t>(
         let span = references
             .get(1)
             .map_or(entry_span, |second| second.value.span);
-        let kind = WebhookErrorKind::NotOneReference { fields: IDS, count };
+        let kind = WebhookErrorKind::NotOneReference {
+            fields: REFERENCE_FIELDS,
+            count,
+        };
         errors.add(path, span, kind);
     }
     for &ImageReference { field, value } in references {
@@ -189,10 +192,10 @@ fn references<'t>(
         let violated_format = match field {
             _ if value.is_empty() => continue,
             "urn" if value.split(':').count() != 4 => ValueFormat::Urn,
-            "communityGalleryImageID" if !in_gallery(&value, "CommunityGalleries") => {
+            "communityGalleryImageID" if !is_gallery_id(&value, "CommunityGalleries") => {
                 ValueFormat::CommunityGallery
             }
-            "sharedGalleryImageID" if !in_gallery(&value, "SharedGalleries") => {
+            "sharedGalleryImageID" if !is_gallery_id(&value, "SharedGalleries") => {
                 ValueFormat::SharedGallery
             }
             _ => continue,
@@ -202,19 +205,19 @@ fn references<'t>(
 }
 
 /// Whether `id` is a well-formed image ID for this gallery kind, including the leading slash.
-fn in_gallery(id: &str, kind: &str) -> bool {
+fn is_gallery_id(id: &str, kind: &str) -> bool {
     let parts: Vec<&str> = id.split('/').collect();
-    parts.len() == 7 && value_formats::same_in_any_case(parts[1], kind)
+    parts.len() == 7 && value_formats::equals_ignoring_case(parts[1], kind)
 }
 
 fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let mapping = &child.mapping;
     if let Some(cursor) = mapping.part {
-        only_in_parent(cursor, errors);
+        forbid_parent_fields(cursor, errors);
     }
-    machine_types(child, errors);
+    validate_machine_types(child, errors);
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-        structure(mapping, entry, path, errors);
+        validate_entry(mapping, entry, path, errors);
     });
     child.versions(errors, |version, errors| {
         let group = VersionEntries::new(&version.core);
@@ -241,13 +244,13 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
                 .then_some((version_id.key(), (version_id, version, last)))
         })
         .collect();
-    let architectures = Architectures::new(child);
+    let architectures = ChildArchitectures::new(child);
     child.entries(errors, |entry, is_listed, errors| {
         let is_legacy = !mapping.has_vocabulary()
             || !with_flavors.contains_key(&entry.of().key())
                 && !entry.version.references.is_empty();
         if is_listed && is_legacy {
-            architectures.excess(child, entry.of(), entry.version, errors);
+            architectures.forbid_excess(child, entry.of(), entry.version, errors);
         }
     });
     for (version_id, version, last) in with_flavors.into_values() {
@@ -256,7 +259,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
     }
 }
 
-fn only_in_parent<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+fn forbid_parent_fields<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let mut forbid = |field, span| {
         let kind = WebhookErrorKind::OnlyInParent { field };
         errors.add(&PROVIDER_CONFIG.field(field), span, kind);
@@ -274,7 +277,10 @@ fn only_in_parent<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
 }
 
 /// Checks that a child's `providerConfig` lists only machine types that the child defines.
-fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
+fn validate_machine_types<'t>(
+    child: &NamespacedProfileConfig<'_, 't>,
+    errors: &mut WebhookErrors<'t>,
+) {
     let [in_parent, in_child] = [child.parent, child.mapping.core]
         .map(|profile| BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name)));
     let path = PROVIDER_CONFIG.field("machineTypes");
@@ -290,7 +296,7 @@ fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webho
 }
 
 /// Renders the merged machine types.
-fn machine_types_of(
+fn render_machine_types(
     config: &mut Map<String, Json>,
     merged: &ProviderImages<'_>,
     _: &ProviderConfigSection<'_>,
@@ -309,7 +315,7 @@ fn machine_types_of(
 
 /// Whether machines of this type get accelerated networking with this image
 /// (`docs/gardener/providers/azure.md#workers`).
-fn accelerated_networking<'t>(
+fn has_accelerated_networking<'t>(
     core: &CloudProfile<'t>,
     config: &ProviderImages<'t>,
     machine_type: &MachineType<'t>,
@@ -335,9 +341,9 @@ fn accelerated_networking<'t>(
 }
 
 /// Uses the first entry with flavors, or derives one flavor per architecture and networking mode.
-fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     if let Some(entry) = entries::first_with_flavors(entries) {
-        return Some(derive::verbatim(&entry.flavors));
+        return Some(derive::copy_flavors(&entry.flavors));
     }
     let mut seen = BTreeSet::new();
     let distinct = entries
@@ -346,7 +352,7 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
         .filter(|entry| seen.insert((entry.architecture(), entry.is_accelerated())));
     // Accelerated images support every networking mode, so the capability can be omitted.
     let flavor = |entry: &&ProviderVersion<'t>| {
-        let networking = (!entry.is_accelerated()).then(|| networking(entry, &[BASIC]));
+        let networking = (!entry.is_accelerated()).then(|| networking_capability(entry, &[BASIC]));
         let mut flavor = architecture_flavor(entry.spanned_architecture(), entry.at);
         flavor.capabilities.extend(networking);
         flavor
@@ -354,7 +360,7 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
     Some(distinct.map(flavor).collect())
 }
 
-fn candidates<'a, 't>(
+fn add_candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     _: &str,
     candidates: &mut Vec<FlavorCandidate<'a, 't>>,
@@ -369,13 +375,16 @@ fn candidates<'a, 't>(
     };
     let capabilities: Capabilities<'t> = vec![
         architecture_only(entry.spanned_architecture()),
-        networking(entry, values),
+        networking_capability(entry, values),
     ];
     candidates.push(lookup::legacy_format(entry, capabilities, None));
 }
 
 /// Builds the capability equivalent of the legacy `acceleratedNetworking` field.
-fn networking<'t>(entry: &ProviderVersion<'t>, values: &[&'static str]) -> Capability<'t> {
+fn networking_capability<'t>(
+    entry: &ProviderVersion<'t>,
+    values: &[&'static str],
+) -> Capability<'t> {
     let span = entry.accelerated_networking.span;
     let values = values
         .iter()

@@ -43,7 +43,7 @@ pub fn flavors<'a, 't>(
     candidates: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     for (index, flavor) in entry.flavors.iter().enumerate() {
-        let mapping = region.and_then(|region| last(&flavor.regions, region));
+        let mapping = region.and_then(|region| find_last_mapping(&flavor.regions, region));
         if region.is_none() || mapping.is_some() || includes_global && flavor.has_reference() {
             candidates.push(FlavorCandidate {
                 capabilities: Cow::Borrowed(&flavor.capabilities.value),
@@ -89,7 +89,10 @@ pub fn by_architecture<'a, 't>(
 }
 
 /// The last mapping of a region.
-fn last<'a, 't>(regions: &'a [RegionMapping<'t>], region: &str) -> Option<&'a RegionMapping<'t>> {
+fn find_last_mapping<'a, 't>(
+    regions: &'a [RegionMapping<'t>],
+    region: &str,
+) -> Option<&'a RegionMapping<'t>> {
     regions
         .iter()
         .rev()

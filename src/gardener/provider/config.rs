@@ -196,21 +196,21 @@ impl<'t> ProviderVersion<'t> {
             at: node.at(),
             node: node.node(),
             version: node.field("version").string(),
-            references: references(node, fields),
+            references: read_references(node, fields),
             architecture: match fields.architecture {
                 ArchitectureAt::Version => node.field("architecture").optional_string(),
                 ArchitectureAt::Nowhere | ArchitectureAt::Region => Spanned::new(None, node.at()),
             },
             accelerated_networking: node.field("acceleratedNetworking").boolean(),
             skip_marketplace_agreement: node.field("skipMarketplaceAgreement").boolean(),
-            regions: regions(node, fields),
+            regions: read_regions(node, fields),
             flavors: node.field("capabilityFlavors").list(|node| ProviderFlavor {
                 at: node.at(),
                 span: node.span(),
-                capabilities: cloudprofile::capabilities(node.field("capabilities")),
-                references: references(node, fields),
+                capabilities: cloudprofile::read_capabilities(node.field("capabilities")),
+                references: read_references(node, fields),
                 skip_marketplace_agreement: node.field("skipMarketplaceAgreement").boolean(),
-                regions: regions(node, fields),
+                regions: read_regions(node, fields),
             }),
         }
     }
@@ -230,7 +230,7 @@ impl<'t> ProviderVersion<'t> {
     /// Whether any image reference is non-empty.
     #[must_use]
     pub fn has_reference(&self) -> bool {
-        named(&self.references)
+        has_non_empty_reference(&self.references)
     }
 
     /// Returns the legacy architecture with its span.
@@ -266,7 +266,7 @@ impl ProviderFlavor<'_> {
     /// Whether any image reference is non-empty.
     #[must_use]
     pub fn has_reference(&self) -> bool {
-        named(&self.references)
+        has_non_empty_reference(&self.references)
     }
 }
 
@@ -278,13 +278,13 @@ impl<'t> RegionMapping<'t> {
     }
 }
 
-fn named(references: &[ImageReference<'_>]) -> bool {
+fn has_non_empty_reference(references: &[ImageReference<'_>]) -> bool {
     references
         .iter()
         .any(|reference| !reference.value.is_empty())
 }
 
-fn references<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Vec<ImageReference<'t>> {
+fn read_references<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Vec<ImageReference<'t>> {
     let present = fields.references.iter().filter_map(|field| {
         let Spanned { value, span } = node.field(field).optional_string();
         Some(ImageReference {
@@ -295,7 +295,10 @@ fn references<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Vec<ImageRef
     present.collect()
 }
 
-fn regions<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Spanned<Vec<RegionMapping<'t>>> {
+fn read_regions<'t>(
+    node: Cursor<'t>,
+    fields: &ProviderFieldNames,
+) -> Spanned<Vec<RegionMapping<'t>>> {
     let Some(reference) = fields.in_region else {
         return Spanned::new(Vec::new(), node.at());
     };

@@ -48,7 +48,7 @@ pub(crate) fn overwrite_flavors<'t>(
 
 /// Copies provider flavors unchanged.
 #[must_use]
-pub(crate) fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
+pub(crate) fn copy_flavors<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
     let core = |flavor: &ProviderFlavor<'t>| CoreFlavor {
         at: flavor.at,
         span: Span::default(),
@@ -59,7 +59,7 @@ pub(crate) fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>
 
 /// Builds one flavor per architecture, sorted, each with the span of its first occurrence.
 #[must_use]
-pub(crate) fn one_an_architecture<'t>(
+pub(crate) fn flavors_per_architecture<'t>(
     architectures: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<CoreFlavor<'t>> {
     let mut first: BTreeMap<&'t str, Span> = BTreeMap::new();

@@ -88,17 +88,17 @@ pub(super) fn first_with_flavors<'a, 't>(
 }
 
 /// Checks that the legacy entry at `path` has a supported architecture.
-pub(super) fn known_architecture<'t>(
+pub(super) fn validate_architecture<'t>(
     entry: &ProviderVersion<'t>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
 ) {
     let architecture = entry.spanned_architecture();
-    mapping::known_architecture(architecture, &path.field("architecture"), errors);
+    mapping::validate_architecture(architecture, &path.field("architecture"), errors);
 }
 
 /// Checks that the profile's images are mapped in `providerConfig`.
-pub(super) fn compare<'t>(
+pub(super) fn compare_images<'t>(
     mapping: &ImageMapping<'_, 't>,
     empty_images: EmptyImages,
     errors: &mut WebhookErrors<'t>,
@@ -113,7 +113,7 @@ pub(super) fn compare<'t>(
             if !mapping.has_vocabulary() {
                 let list_path = path.field("architectures");
                 for architecture in core.version.architectures.iter() {
-                    mapping::known_architecture(*architecture, &list_path, errors);
+                    mapping::validate_architecture(*architecture, &list_path, errors);
                     group.require_architecture(*architecture, path, errors);
                 }
             } else if group.entries.is_empty() {
@@ -130,9 +130,9 @@ pub(super) fn compare<'t>(
 
 /// The (image, version) keys of a child with each of their architectures, taken from the flavors if
 /// the parent defines capabilities and from the legacy list otherwise.
-pub(super) struct Architectures<'t>(BTreeSet<((&'t str, &'t str), &'t str)>);
+pub(super) struct ChildArchitectures<'t>(BTreeSet<((&'t str, &'t str), &'t str)>);
 
-impl<'t> Architectures<'t> {
+impl<'t> ChildArchitectures<'t> {
     pub(super) fn new(child: &NamespacedProfileConfig<'_, 't>) -> Self {
         let mapping = &child.mapping;
         let mut supported = BTreeSet::new();
@@ -151,7 +151,7 @@ impl<'t> Architectures<'t> {
     }
 
     /// Reports an entry whose architecture the child's version does not support.
-    pub(super) fn excess(
+    pub(super) fn forbid_excess(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
         version_id: ImageVersionName<'t>,

@@ -36,7 +36,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
         return;
     }
     let images = Path::new("machineImages");
-    mapping::some_images(mapping.config, &images, errors);
+    mapping::require_images(mapping.config, &images, errors);
     mapping::validate_structure(mapping.config, &images, errors, |entry, path, errors| {
         let mut references = entry.version.references.iter();
         let id = references.find(|reference| reference.field == "id");

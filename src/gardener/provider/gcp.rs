@@ -10,7 +10,7 @@ use crate::base::model::path::Path;
 use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::entries::{self, Architectures, VersionEntries};
+use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
@@ -34,8 +34,8 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     validate_child: Some(validate_child),
     merge: VersionMergeStrategy::Appended,
-    finish_version: Some(defaulted_architecture),
-    derive: Some(flavors),
+    finish_version: Some(default_architecture),
+    derive: Some(derive_flavors),
     lookup: LOOKUP,
     ..Provider::BASE
 };
@@ -47,17 +47,17 @@ pub(super) const FIELDS: ProviderFieldNames = ProviderFieldNames {
     architecture: ArchitectureAt::Version,
 };
 
-pub(super) const LOOKUP: ArtifactLookup = ArtifactLookup::by_flavor(candidates);
+pub(super) const LOOKUP: ArtifactLookup = ArtifactLookup::by_flavor(add_candidates);
 
 pub(super) fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
-    mapping::some_images(mapping.config, &IMAGES, errors);
+    mapping::require_images(mapping.config, &IMAGES, errors);
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-        structure(mapping, entry, path, errors);
+        validate_entry(mapping, entry, path, errors);
     });
-    entries::compare(mapping, EmptyImages::Skipped, errors);
+    entries::compare_images(mapping, EmptyImages::Skipped, errors);
 }
 
-fn structure<'t>(
+fn validate_entry<'t>(
     mapping: &ImageMapping<'_, 't>,
     entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
@@ -68,10 +68,10 @@ fn structure<'t>(
     if !mapping.has_vocabulary() {
         entry.forbid_flavors(path, errors);
         mapping::require_reference(image, "image", path, errors);
-        return entries::known_architecture(version, path, errors);
+        return entries::validate_architecture(version, path, errors);
     }
     match (version.flavors.is_empty(), version.has_reference()) {
-        (true, true) => entries::known_architecture(version, path, errors),
+        (true, true) => entries::validate_architecture(version, path, errors),
         (true, false) => errors.add(
             &image_path,
             image.span,
@@ -101,9 +101,9 @@ pub(super) fn validate_child<'t>(
     errors: &mut WebhookErrors<'t>,
 ) {
     let mapping = &child.mapping;
-    let architectures = Architectures::new(child);
+    let architectures = ChildArchitectures::new(child);
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-        structure(mapping, entry, path, errors);
+        validate_entry(mapping, entry, path, errors);
     });
     child.versions(errors, |version, errors| {
         if version.in_parent {
@@ -122,7 +122,7 @@ pub(super) fn validate_child<'t>(
             child.excess_flavors(version_id, &listed, &entry.flavors, errors);
         } else {
             for entry in &group.entries {
-                architectures.excess(child, version_id, entry, errors);
+                architectures.forbid_excess(child, version_id, entry, errors);
             }
         }
         group.require_flavors(child, errors);
@@ -130,28 +130,28 @@ pub(super) fn validate_child<'t>(
     child.entries(errors, |entry, is_listed, errors| {
         let is_legacy = entry.version.flavors.is_empty() && entry.version.has_reference();
         if !mapping.has_vocabulary() || is_listed && is_legacy {
-            architectures.excess(child, entry.of(), entry.version, errors);
+            architectures.forbid_excess(child, entry.of(), entry.version, errors);
         }
     });
 }
 
 /// Uses the first entry with flavors, or derives flavors from all entries that have an image.
-fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     if let Some(entry) = entries::first_with_flavors(entries) {
-        return Some(derive::verbatim(&entry.flavors));
+        return Some(derive::copy_flavors(&entry.flavors));
     }
-    Some(legacy_format(entries))
+    Some(derive_legacy_flavors(entries))
 }
 
 /// Derives one flavor per architecture from legacy entries.
-pub(super) fn legacy_format<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<CoreFlavor<'t>> {
+pub(super) fn derive_legacy_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<CoreFlavor<'t>> {
     let legacy_entries = entries
         .iter()
         .filter(|entry| entry.flavors.is_empty() && entry.has_reference());
-    derive::one_an_architecture(legacy_entries.map(|entry| entry.spanned_architecture()))
+    derive::flavors_per_architecture(legacy_entries.map(|entry| entry.spanned_architecture()))
 }
 
-fn candidates<'a, 't>(
+fn add_candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     _: &str,
     candidates: &mut Vec<FlavorCandidate<'a, 't>>,
@@ -164,7 +164,7 @@ fn candidates<'a, 't>(
 }
 
 /// Defaults the legacy architecture, as decoding does.
-pub(super) fn defaulted_architecture(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
+pub(super) fn default_architecture(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     if version.flavors.is_empty() {
         map.entry("architecture")
             .or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));

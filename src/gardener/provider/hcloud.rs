@@ -23,7 +23,7 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..ProviderChecks::WEBHOOK
     },
     validate,
-    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
 };
 
@@ -43,7 +43,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
 
 /// The image name defaults to `<image>-<version>`. The extension searches the public images for
 /// unlisted versions.
-fn choose<'a, 't>(
+fn find_entry<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],
     _: &str,
     _: &str,

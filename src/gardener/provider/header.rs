@@ -60,7 +60,10 @@ pub enum HeaderField {
 impl<'t> ConfigHeader<'t> {
     #[must_use]
     pub fn read(config: Cursor<'t>) -> Self {
-        let (api_version, kind) = (text(config, "apiVersion"), text(config, "kind"));
+        let (api_version, kind) = (
+            read_string(config, "apiVersion"),
+            read_string(config, "kind"),
+        );
         let readable = config.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
         let absent = |span: Span| Spanned::new(None, span);
         Self {
@@ -148,7 +151,7 @@ impl<'t> ConfigHeader<'t> {
 ///
 /// # Errors
 /// Returns the span of a non-string value.
-fn text<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
+fn read_string<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
     let tree = config.tree();
     let entries = config
         .node()
@@ -157,7 +160,7 @@ fn text<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, 
         .flat_map(|node| tree.entries(node));
     let mut keys: Vec<&str> = entries
         .map(|entry| tree.key(entry.key))
-        .filter(|key| value_formats::same_in_any_case(key, name))
+        .filter(|key| value_formats::equals_ignoring_case(key, name))
         .collect();
     keys.sort_unstable();
     let mut declared = Spanned::new(None, config.field(name).span());

@@ -33,30 +33,44 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     validate_child: Some(validate_child),
     merge: VersionMergeStrategy::ByVersion,
-    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
-    mapping::validate_structure(mapping.config, &IMAGES, errors, structure);
-    mapping::compare_images(mapping, &CORE_IMAGES, EmptyImages::Skipped, errors, compare);
+    mapping::validate_structure(mapping.config, &IMAGES, errors, validate_entry);
+    mapping::compare_images(
+        mapping,
+        &CORE_IMAGES,
+        EmptyImages::Skipped,
+        errors,
+        compare_version,
+    );
     if let Some(config) = mapping.part {
-        storage_classes(config.field("storageClasses"), errors);
+        validate_storage_classes(config.field("storageClasses"), errors);
     }
 }
 
-fn structure<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_entry<'t>(
+    entry: MappedVersion<'_, 't>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
     mapping::require_reference(entry.version.first_reference(), "image", path, errors);
-    entries::known_architecture(entry.version, path, errors);
+    entries::validate_architecture(entry.version, path, errors);
 }
 
 /// Checks each of a version's architectures, which the API server derives from its flavors.
-fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn compare_version<'t>(
+    core: &CoreVersion<'_, 't>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
     VersionEntries::new(core).require_architectures(path, errors);
 }
 
 /// Validates the storage classes. The webhook reports field paths that do not exist.
-fn storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+fn validate_storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let mut validate_name = |class: Cursor<'t>, path: &Path<'_>| {
         let name = class.field("name").string();
         if !label_faults(*name).is_empty() {
@@ -78,10 +92,10 @@ fn storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
 }
 
 fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
-    mapping::validate_structure(child.mapping.config, &IMAGES, errors, structure);
+    mapping::validate_structure(child.mapping.config, &IMAGES, errors, validate_entry);
     child.versions(errors, |version, errors| {
         if !version.in_parent {
-            compare(&version.core, &IMAGES, errors);
+            compare_version(&version.core, &IMAGES, errors);
         }
     });
     child.entries(errors, |entry, _, errors| {
@@ -96,7 +110,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
 
 /// An entry without an architecture never matches: the extension does not default it, and pools
 /// always have one.
-fn choose<'a, 't>(
+fn find_entry<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],
     _: &str,
     architecture: &str,

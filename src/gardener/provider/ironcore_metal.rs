@@ -25,18 +25,18 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate: gcp::validate,
     validate_child: Some(gcp::validate_child),
     merge: VersionMergeStrategy::ByVersion,
-    derive: Some(flavors),
+    derive: Some(derive_flavors),
     lookup: gcp::LOOKUP,
     ..Provider::BASE
 };
 
 /// Returns the flavors of all entries, followed by one per legacy architecture. The validating
 /// webhook compares these only with the first entry that has flavors.
-fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let mut flavors: Vec<CoreFlavor<'t>> = entries
         .iter()
-        .flat_map(|entry| derive::verbatim(&entry.flavors))
+        .flat_map(|entry| derive::copy_flavors(&entry.flavors))
         .collect();
-    flavors.extend(gcp::legacy_format(entries));
+    flavors.extend(gcp::derive_legacy_flavors(entries));
     Some(flavors)
 }

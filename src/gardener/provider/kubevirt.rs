@@ -26,6 +26,11 @@ pub(crate) static PROVIDER: Provider = Provider {
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let images = Path::new("machineImages");
-    mapping::some_images(mapping.config, &images, errors);
-    KnownVersions::new(mapping.core).compare(&mapping.config.images, "sourceURL", &images, errors);
+    mapping::require_images(mapping.config, &images, errors);
+    KnownVersions::new(mapping.core).validate_images(
+        &mapping.config.images,
+        "sourceURL",
+        &images,
+        errors,
+    );
 }

@@ -25,7 +25,7 @@ impl<'t> KnownVersions<'t> {
 
     /// Checks that each provider image exists in the profile and lists exactly the same versions,
     /// each once and with an image reference. Profile images missing from the list are not checked.
-    pub(crate) fn compare(
+    pub(crate) fn validate_images(
         &self,
         images: &[ProviderImage<'t>],
         reference: &'static str,
@@ -33,11 +33,11 @@ impl<'t> KnownVersions<'t> {
         errors: &mut WebhookErrors<'t>,
     ) {
         for (index, image) in images.iter().enumerate() {
-            self.image(image, reference, &path.index(index), errors);
+            self.validate_image(image, reference, &path.index(index), errors);
         }
     }
 
-    fn image(
+    fn validate_image(
         &self,
         image: &ProviderImage<'t>,
         reference: &'static str,

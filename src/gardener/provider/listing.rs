@@ -58,7 +58,7 @@ impl<'t> Catalog<'_, 't> {
                     .extend(region.map(|region| (region, artifact.clone())));
             }
         };
-        let lines_in = |region: &str| self.lines(image, version, region, architectures);
+        let lines_in = |region: &str| self.list_in_region(image, version, region, architectures);
         if self.is_regional() {
             let mapped: BTreeSet<&str> = self.named_regions(image, version).into_iter().collect();
             // All unmapped regions share the same result.
@@ -128,7 +128,7 @@ impl<'t> Catalog<'_, 't> {
             .is_some_and(|field| artifact.names().all(|(name, _)| name != field))
     }
 
-    fn lines(
+    fn list_in_region(
         &self,
         image: &str,
         version: &str,
@@ -146,7 +146,11 @@ impl<'t> Catalog<'_, 't> {
                 let artifact = without_flavors(architecture)?;
                 let capabilities =
                     vec![architecture_only(Spanned::new(*architecture, artifact.at))];
-                Some(((None, text(&capabilities), 0), Some(capabilities), artifact))
+                Some((
+                    (None, without_spans(&capabilities), 0),
+                    Some(capabilities),
+                    artifact,
+                ))
             };
             return architectures.iter().filter_map(line).collect();
         }
@@ -160,7 +164,7 @@ impl<'t> Catalog<'_, 't> {
             let key = match candidate.flavor {
                 Some(flavor) => (Some((flavor, candidate.at)), Vec::new(), 0),
                 None => {
-                    let description = text(&candidate.capabilities);
+                    let description = without_spans(&candidate.capabilities);
                     let number = occurrences.entry(description.clone()).or_default();
                     *number += 1;
                     (None, description, *number)
@@ -176,7 +180,7 @@ impl<'t> Catalog<'_, 't> {
     }
 }
 
-fn text<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t str>)> {
+fn without_spans<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t str>)> {
     capabilities
         .iter()
         .map(|capability| {

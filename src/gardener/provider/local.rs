@@ -25,12 +25,12 @@ pub(crate) static PROVIDER: Provider = Provider {
     others: &[("WorkerStatus", &worker_status::LOCAL)],
     fields: ProviderFieldNames::for_global_images(&["image"]),
     checks: ProviderChecks {
-        unchecked_in_child: Some(unchecked_in_child),
+        unchecked_in_child: Some(validate_unchecked),
         ..ProviderChecks::WEBHOOK
     },
     validate,
     validate_child: Some(validate_child),
-    convert: Some(convert),
+    convert: Some(convert_config),
     merge: VersionMergeStrategy::ByVersion,
     finish_version: Some(finish_version),
     lookup: ArtifactLookup {
@@ -43,10 +43,10 @@ pub(crate) static PROVIDER: Provider = Provider {
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if mapping.config.images.is_empty() {
-        return mapping::some_images(mapping.config, &IMAGES, errors);
+        return mapping::require_images(mapping.config, &IMAGES, errors);
     }
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-        structure(mapping, entry, path, errors);
+        validate_entry(mapping, entry, path, errors);
     });
     if errors.is_empty() {
         // The webhook reports `spec.machineImages` indices under the `providerConfig` path.
@@ -64,7 +64,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     }
 }
 
-fn structure<'t>(
+fn validate_entry<'t>(
     mapping: &ImageMapping<'_, 't>,
     entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
@@ -92,7 +92,12 @@ fn require_image(
     path: &Path<'_>,
     errors: &mut WebhookErrors<'_>,
 ) {
-    mapping::require_reference(Spanned::new(image(references), span), "image", path, errors);
+    mapping::require_reference(
+        Spanned::new(image_name(references), span),
+        "image",
+        path,
+        errors,
+    );
 }
 
 /// Reports an image outside the flavors.
@@ -115,7 +120,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
 
 /// The webhook does not validate the structure of a child's `providerConfig`, so the conversion can
 /// silently drop image references or apply them more broadly.
-fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+fn validate_unchecked<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
         let version = entry.version;
         match (mapping.has_vocabulary(), version.flavors.first()) {
@@ -131,13 +136,13 @@ fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookEr
             }
             (false, Some(_)) if version.flavors.len() == 1 => {}
             (false, Some(_)) => entry.forbid_flavors(path, errors),
-            _ => structure(mapping, entry, path, errors),
+            _ => validate_entry(mapping, entry, path, errors),
         }
     });
 }
 
 /// Converts a child's `providerConfig` to the parent's format.
-fn convert(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
+fn convert_config(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
     for version in config.versions_mut() {
         if has_vocabulary && version.flavors.is_empty() {
             let at = version.at;
@@ -156,7 +161,7 @@ fn convert(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
     }
 }
 
-fn image<'t>(references: &[ImageReference<'t>]) -> &'t str {
+fn image_name<'t>(references: &[ImageReference<'t>]) -> &'t str {
     references.first().map_or("", |reference| *reference.value)
 }
 
@@ -171,12 +176,12 @@ fn finish_version(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
             map.remove("image");
             map.insert(
                 "capabilityFlavors".to_owned(),
-                json!([{ "image": image(&flavor.references) }]),
+                json!([{ "image": image_name(&flavor.references) }]),
             );
         }
         None if written > 0 => {
             map.remove("image");
-            let image = Some(image(&version.references)).filter(|image| !image.is_empty());
+            let image = Some(image_name(&version.references)).filter(|image| !image.is_empty());
             map.extend(image.map(|image| ("image".to_owned(), Json::from(image))));
             map.insert("capabilityFlavors".to_owned(), Json::Null);
         }

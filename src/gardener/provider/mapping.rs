@@ -269,7 +269,7 @@ pub(super) fn require_reference(
 }
 
 /// Checks that `providerConfig` lists at least one image.
-pub fn some_images<'t>(
+pub fn require_images<'t>(
     config: &ProviderImages<'t>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
@@ -358,7 +358,7 @@ pub fn validate_regions<'t>(
         require_reference(region.reference, reference, &path, errors);
         let (path, span) = (path.field("architecture"), region.architecture.span);
         if architecture == InRegion::Known {
-            known_architecture(Spanned::new(region.architecture(), span), &path, errors);
+            validate_architecture(Spanned::new(region.architecture(), span), &path, errors);
         } else if region.architecture.is_some() {
             let kind = WebhookErrorKind::ArchitectureOutsideCapabilities(version_id);
             errors.add(&path, span, kind);
@@ -375,7 +375,7 @@ pub enum InRegion {
 }
 
 /// Checks that Gardener supports an architecture.
-pub fn known_architecture<'t>(
+pub fn validate_architecture<'t>(
     architecture: Spanned<&'t str>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
@@ -515,6 +515,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
 #[doc(hidden)]
 pub use self::{
     ImageMapping as Mapping, MappedImage as Mapped, MappedVersion as Entry,
-    compare_images as compare, validate_flavor as flavor, validate_regions as regions,
-    validate_structure as structure,
+    compare_images as compare, require_images as some_images,
+    validate_architecture as known_architecture, validate_flavor as flavor,
+    validate_regions as regions, validate_structure as structure,
 };

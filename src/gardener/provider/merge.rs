@@ -103,7 +103,8 @@ pub fn lost_entries<'c, 't>(
     let schema_type = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));
-    let content = |version: &ProviderVersion<'t>| encode(section, version.node, schema_type?);
+    let content =
+        |version: &ProviderVersion<'t>| encode_object(section, version.node, schema_type?);
     let mut lost = Vec::new();
     for (position, image, version) in section.config.entries() {
         let kept = merged_versions
@@ -134,11 +135,11 @@ pub fn render(
 ) -> Option<Json> {
     let schema_type = provider.config?;
     let version_type = schema_type.at(&["machineImages", "versions"])?;
-    let mut map = encode(parent, parent.cursor.node(), schema_type)?;
+    let mut map = encode_object(parent, parent.cursor.node(), schema_type)?;
     let render_version = |version: &ProviderVersion<'_>| {
         let is_inherited = version.at.is_elsewhere();
         let section = if is_inherited { parent } else { child };
-        let mut map = encode(section, version.node, version_type).unwrap_or_default();
+        let mut map = encode_object(section, version.node, version_type).unwrap_or_default();
         if let Some(finish) = provider.finish_version {
             finish(version, &mut map);
         }
@@ -160,7 +161,7 @@ pub fn render(
 }
 
 /// Serializes an object of a `providerConfig` as the webhook does.
-fn encode(
+fn encode_object(
     section: &ProviderConfigSection<'_>,
     node: Option<NodeId>,
     schema_type: &'static Type,

@@ -43,9 +43,9 @@ impl RegionalProvider {
         errors: &mut WebhookErrors<'t>,
         compare_legacy: impl Fn(&CoreVersion<'_, 't>, &Path<'_>, &mut WebhookErrors<'t>),
     ) {
-        mapping::some_images(mapping.config, &IMAGES, errors);
+        mapping::require_images(mapping.config, &IMAGES, errors);
         mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-            self.structure(mapping, entry, path, errors);
+            self.validate_entry(mapping, entry, path, errors);
         });
         mapping::compare_images(
             mapping,
@@ -66,7 +66,7 @@ impl RegionalProvider {
     }
 
     /// Validates the structure of a `providerConfig` version entry.
-    fn structure<'t>(
+    fn validate_entry<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
         entry: MappedVersion<'_, 't>,
@@ -75,7 +75,7 @@ impl RegionalProvider {
     ) {
         let (version, version_id) = (entry.version, entry.of());
         if !mapping.has_vocabulary() || version.flavors.is_empty() {
-            self.regions(&version.regions, InRegion::Known, version_id, path, errors);
+            self.validate_regions(&version.regions, InRegion::Known, version_id, path, errors);
             entry.forbid_flavors(path, errors);
         } else if !version.regions.is_empty() {
             let path = self
@@ -86,13 +86,13 @@ impl RegionalProvider {
         } else {
             mapping.validate_flavors(version, path, errors, |flavor, path, errors| {
                 let regions = &flavor.regions;
-                self.regions(regions, InRegion::Forbidden, version_id, path, errors);
+                self.validate_regions(regions, InRegion::Forbidden, version_id, path, errors);
             });
         }
     }
 
     /// Validates the `regions` of the version or flavor at `path`.
-    fn regions<'t>(
+    fn validate_regions<'t>(
         &self,
         regions: &Spanned<Vec<RegionMapping<'t>>>,
         architecture: InRegion,
@@ -116,7 +116,7 @@ impl RegionalProvider {
     ) {
         let mapping = &child.mapping;
         mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
-            self.structure(mapping, entry, path, errors);
+            self.validate_entry(mapping, entry, path, errors);
         });
         child.versions(errors, |version, errors| {
             let Some(entry) = version.core.last_entry() else {
@@ -127,12 +127,12 @@ impl RegionalProvider {
             };
             if !mapping.has_vocabulary() {
                 if self.compares_legacy_children {
-                    legacy_architectures(child, &version.core, entry, errors);
+                    compare_legacy_architectures(child, &version.core, entry, errors);
                 }
             } else if entry.is_legacy_format() {
-                self.architectures(child, version, entry, errors);
+                self.compare_architectures(child, version, entry, errors);
             } else {
-                flavors_by_region(child, version, entry, errors);
+                compare_flavors(child, version, entry, errors);
             }
         });
         child.entries(errors, |_, _, _| {});
@@ -140,7 +140,7 @@ impl RegionalProvider {
 
     /// Reports missing and excess architectures in a legacy entry when the parent defines
     /// capabilities. Regions are ignored.
-    fn architectures<'t>(
+    fn compare_architectures<'t>(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
         version: &ChildVersion<'_, 't>,
@@ -186,21 +186,23 @@ pub(crate) fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &st
 #[must_use]
 pub(crate) fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
     if !entry.flavors.is_empty() {
-        return Some(derive::verbatim(&entry.flavors));
+        return Some(derive::copy_flavors(&entry.flavors));
     }
     let architecture = |region: &RegionMapping<'t>| Spanned::new(region.architecture(), region.at);
     (!entry.regions.is_empty())
-        .then(|| derive::one_an_architecture(entry.regions.iter().map(architecture)))
+        .then(|| derive::flavors_per_architecture(entry.regions.iter().map(architecture)))
 }
 
 /// Derives flavors from the last entry that uses either format.
 #[must_use]
-pub(crate) fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+pub(crate) fn derive_from_last<'t>(
+    entries: &[&ProviderVersion<'t>],
+) -> Option<Vec<CoreFlavor<'t>>> {
     entries.iter().rev().find_map(|entry| derive_flavors(entry))
 }
 
 /// The candidates of an entry for a region.
-pub(crate) fn candidates<'a, 't>(
+pub(crate) fn add_candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
     candidates: &mut Vec<FlavorCandidate<'a, 't>>,
@@ -216,7 +218,7 @@ pub(crate) fn candidates<'a, 't>(
 
 /// Checks that every flavor is mapped in all regions that any flavor covers. Applies when the
 /// parent defines capabilities.
-fn flavors_by_region<'t>(
+fn compare_flavors<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
@@ -237,7 +239,7 @@ fn flavors_by_region<'t>(
             None => child.missing_flavor(version_id, flavor, errors),
             Some(mapped) => {
                 let flavor = Spanned::new(&flavor.capabilities, flavor.span);
-                missing_regions(version_id, flavor, &regions, mapped, errors);
+                require_regions(version_id, flavor, &regions, mapped, errors);
             }
         }
     }
@@ -245,7 +247,7 @@ fn flavors_by_region<'t>(
 
 /// Reports a flavor's unmapped regions. The list is truncated, because the total could grow as
 /// flavors times regions.
-fn missing_regions<'t>(
+fn require_regions<'t>(
     version_id: ImageVersionName<'t>,
     flavor: Spanned<&Capabilities<'t>>,
     required: &BTreeSet<&'t str>,
@@ -264,7 +266,7 @@ fn missing_regions<'t>(
 }
 
 /// Compares architectures when the parent is a legacy profile.
-fn legacy_architectures<'t>(
+fn compare_legacy_architectures<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     core: &CoreVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
@@ -288,6 +290,6 @@ fn legacy_architectures<'t>(
         let capabilities = vec![architecture_only(*architecture)];
         let flavor = Spanned::new(&capabilities, architecture.span);
         let mapped = mapped.entry(architecture.value).or_default();
-        missing_regions(core.of(), flavor, &regions, mapped, errors);
+        require_regions(core.of(), flavor, &regions, mapped, errors);
     }
 }

@@ -28,7 +28,7 @@ pub struct ShootWebhookRequest<'r, 't> {
 
 impl<'r, 't> ShootWebhookRequest<'r, 't> {
     /// Visits each pool with its index and its path.
-    pub(super) fn pools(self, mut visit: impl FnMut(usize, &'r Worker<'t>, &Path<'_>)) {
+    pub(super) fn visit_pools(self, mut visit: impl FnMut(usize, &'r Worker<'t>, &Path<'_>)) {
         for (index, worker) in self.shoot.workers.iter().enumerate() {
             visit(index, worker, &PROVIDER.field("workers").index(index));
         }

@@ -27,7 +27,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     fields: openstack::FIELDS,
     validate,
     validate_child: Some(|child, errors| {
-        openstack::only_images(
+        openstack::allow_only_images(
             child,
             &schema::STACKIT_CLOUDPROFILECONFIG,
             &[ENDPOINTS],
@@ -36,25 +36,25 @@ pub(crate) static PROVIDER: Provider = Provider {
         openstack::REGIONAL.validate_child(child, errors);
     }),
     merge: VersionMergeStrategy::ByVersion,
-    finish: Some(finish),
-    derive: Some(openstack::derived),
+    finish: Some(merge_endpoints),
+    derive: Some(openstack::derive_flavors),
     settings: openstack::SETTINGS,
     lookup: ArtifactLookup::by_flavor(|entry, region, candidates| {
-        openstack::candidates(entry, known_as(region), candidates);
+        openstack::add_candidates(entry, canonical_region(region), candidates);
     }),
     ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if let Some(config) = mapping.part {
-        openstack::pools(config, errors);
-        openstack::settings(config, errors);
+        openstack::validate_pools(config, errors);
+        openstack::validate_settings(config, errors);
     }
     openstack::validate_images(mapping, errors);
 }
 
 /// Maps the legacy region name to the current one for image lookups.
-fn known_as(region: &str) -> &str {
+fn canonical_region(region: &str) -> &str {
     if region == "RegionOne" {
         "eu01"
     } else {
@@ -63,7 +63,11 @@ fn known_as(region: &str) -> &str {
 }
 
 /// The endpoints of a child replace those of its parent.
-fn finish(map: &mut Map<String, Json>, _: &ProviderImages<'_>, child: &ProviderConfigSection<'_>) {
+fn merge_endpoints(
+    map: &mut Map<String, Json>,
+    _: &ProviderImages<'_>,
+    child: &ProviderConfigSection<'_>,
+) {
     let endpoints = child.cursor.field(ENDPOINTS);
     let json = endpoints.node().and_then(|node| {
         canonical::value_to_json(

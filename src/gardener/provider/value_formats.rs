@@ -15,7 +15,7 @@ pub(crate) enum ParsedUrl {
 
 /// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
 /// Kelvin sign matches `k`.
-pub(crate) fn same_in_any_case(text: &str, name: &str) -> bool {
+pub(crate) fn equals_ignoring_case(text: &str, name: &str) -> bool {
     let folded = text.chars().map(|letter| match letter {
         'ſ' => 's',
         '\u{212a}' => 'k',
@@ -50,11 +50,11 @@ pub(crate) fn is_cidr(text: &str) -> bool {
 
 /// Parses a string as a URL.
 pub(crate) fn parse_url(text: &str) -> ParsedUrl {
-    if text.bytes().any(|byte| byte.is_ascii_control()) || !escapes(text) {
+    if text.bytes().any(|byte| byte.is_ascii_control()) || !has_valid_escapes(text) {
         return ParsedUrl::Broken;
     }
     let whole = text.split('#').next().unwrap_or_default();
-    let (scheme, rest) = match scheme(whole) {
+    let (scheme, rest) = match find_scheme(whole) {
         Some("") => return ParsedUrl::Broken,
         Some(scheme) => (scheme, &whole[scheme.len() + 1..]),
         None => ("", whole),
@@ -70,7 +70,7 @@ pub(crate) fn parse_url(text: &str) -> ParsedUrl {
         return ParsedUrl::Broken;
     }
     if let Some(rest) = rest.strip_prefix("//")
-        && !authority(rest.split('/').next().unwrap_or_default())
+        && !is_authority(rest.split('/').next().unwrap_or_default())
     {
         return ParsedUrl::Broken;
     }
@@ -86,7 +86,7 @@ pub(crate) fn is_host(text: &str) -> bool {
     !text.is_empty()
         && !text.contains(['/', '?', '#', '@'])
         && !text.bytes().any(|byte| byte.is_ascii_control())
-        && authority(text)
+        && is_authority(text)
 }
 
 /// Whether `text` matches `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
@@ -99,7 +99,7 @@ pub(crate) fn is_name_prefix(text: &str) -> bool {
 }
 
 /// Returns the part before the first colon if it is empty or a valid scheme.
-fn scheme(text: &str) -> Option<&str> {
+fn find_scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
     let starts_with_letter = scheme
         .bytes()
@@ -112,14 +112,14 @@ fn scheme(text: &str) -> Option<&str> {
 }
 
 /// Whether every `%` is followed by two hexadecimal digits.
-fn escapes(text: &str) -> bool {
+fn has_valid_escapes(text: &str) -> bool {
     text.split('%')
         .skip(1)
         .all(|rest| rest.len() >= 2 && rest.bytes().take(2).all(|byte| byte.is_ascii_hexdigit()))
 }
 
 /// Whether `text` is a valid URL authority (user information, host and port).
-fn authority(text: &str) -> bool {
+fn is_authority(text: &str) -> bool {
     let host = text.rsplit('@').next().unwrap_or_default();
     let (name, port) = match (host.strip_prefix('['), host.rfind(':')) {
         (Some(rest), _) => {
@@ -140,29 +140,31 @@ fn authority(text: &str) -> bool {
             || byte.is_ascii_alphanumeric()
             || b"-_.~!$&'()*+,;=:[]<>\"%".contains(&byte)
     };
-    port && name.bytes().all(allowed) && escapes(name)
+    port && name.bytes().all(allowed) && has_valid_escapes(name)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{ParsedUrl, is_cidr, is_host, is_ip, is_name_prefix, parse_url, same_in_any_case};
+    use super::{
+        ParsedUrl, equals_ignoring_case, is_cidr, is_host, is_ip, is_name_prefix, parse_url,
+    };
 
     #[test]
     fn case_folds_as_unicode_does() {
         assert!(
             ["kind", "KIND", "Kind", "\u{212a}ind"]
                 .into_iter()
-                .all(|text| same_in_any_case(text, "kind"))
+                .all(|text| equals_ignoring_case(text, "kind"))
         );
         assert!(
             ["SharedGalleries", "ſharedgallerieſ", "SHAREDGALLERIEſ"]
                 .into_iter()
-                .all(|text| same_in_any_case(text, "SharedGalleries"))
+                .all(|text| equals_ignoring_case(text, "SharedGalleries"))
         );
         assert!(
             !["kinds", "kınd", "ßharedGalleries", ""]
                 .into_iter()
-                .any(|text| same_in_any_case(text, "kind"))
+                .any(|text| equals_ignoring_case(text, "kind"))
         );
     }
 

@@ -28,7 +28,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     api_version: "vsphere.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::VSPHERE_CLOUDPROFILECONFIG),
     fields: FIELDS,
-    adjust: Some(of_regions),
+    adjust: Some(read_regional_images),
     // The schema is incomplete, so unknown fields are not reported.
     checks: ProviderChecks {
         judge: ValidatingComponent::Controller,
@@ -38,7 +38,7 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..ProviderChecks::WEBHOOK
     },
     validate,
-    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
 };
 
@@ -50,7 +50,7 @@ const FIELDS: ProviderFieldNames = ProviderFieldNames {
 };
 const SIZES: &[&str] = &["LARGE", "MEDIUM", "SMALL"];
 /// The fields that a region must set.
-const OF_REGION: [&str; 7] = [
+const REQUIRED_REGION_FIELDS: [&str; 7] = [
     "name",
     "vsphereHost",
     "nsxtHost",
@@ -61,7 +61,7 @@ const OF_REGION: [&str; 7] = [
 ];
 
 /// Converts the per-region image lists to region mappings.
-fn of_regions<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) {
+fn read_regional_images<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) {
     let in_region = |region: Cursor<'t>| {
         let name = region.field("name").string();
         let mut images = region
@@ -72,7 +72,7 @@ fn of_regions<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) 
             .iter_mut()
             .flat_map(|image| &mut image.versions.value)
         {
-            *version = for_region(version, name);
+            *version = to_regional_entry(version, name);
         }
         images
     };
@@ -80,7 +80,10 @@ fn of_regions<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) 
     provider_images.of_regions = images.into_iter().flatten().collect();
 }
 
-fn for_region<'t>(version: &ProviderVersion<'t>, region: Spanned<&'t str>) -> ProviderVersion<'t> {
+fn to_regional_entry<'t>(
+    version: &ProviderVersion<'t>,
+    region: Spanned<&'t str>,
+) -> ProviderVersion<'t> {
     let mapping = RegionMapping {
         at: version.at,
         name: region,
@@ -94,7 +97,7 @@ fn for_region<'t>(version: &ProviderVersion<'t>, region: Spanned<&'t str>) -> Pr
     }
 }
 
-fn choose<'a, 't>(
+fn find_entry<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],
     region: &str,
     _: &str,
@@ -113,23 +116,23 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     let Some(config) = mapping.part else { return };
     let known = KnownVersions::new(mapping.core);
     let images_path = Path::new("machineImages");
-    mapping::some_images(mapping.config, &images_path, errors);
-    known.compare(&mapping.config.images, "path", &images_path, errors);
-    settings(config, errors);
-    machine_types(mapping, config, errors);
+    mapping::require_images(mapping.config, &images_path, errors);
+    known.validate_images(&mapping.config.images, "path", &images_path, errors);
+    validate_settings(config, errors);
+    validate_machine_types(mapping, config, errors);
     let regions_path = Path::new("regions");
     let regions = config.field("regions").list(|region| region);
     for (index, entry) in regions.iter().enumerate() {
         let path = regions_path.index(index);
-        region(*entry, config, &path, errors);
+        validate_region(*entry, config, &path, errors);
         let images = entry
             .field("machineImages")
             .list(|image| ProviderImage::read(image, &FIELDS));
-        known.compare(&images, "path", &path.field("machineImages"), errors);
+        known.validate_images(&images, "path", &path.field("machineImages"), errors);
     }
 }
 
-fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+fn validate_settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let load_balancer = config.field("constraints").field("loadBalancerConfig");
     let size = load_balancer.field("size").string();
     if !SIZES.contains(&*size) {
@@ -149,7 +152,7 @@ fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     errors.require_string(&Path::ROOT, config, "defaultClassStoragePolicyName");
 }
 
-fn machine_types<'t>(
+fn validate_machine_types<'t>(
     mapping: &ImageMapping<'_, 't>,
     config: Cursor<'t>,
     errors: &mut WebhookErrors<'t>,
@@ -168,13 +171,13 @@ fn machine_types<'t>(
     }
 }
 
-fn region<'t>(
+fn validate_region<'t>(
     region: Cursor<'t>,
     config: Cursor<'t>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
 ) {
-    for field in OF_REGION {
+    for field in REQUIRED_REGION_FIELDS {
         errors.require_string(path, region, field);
     }
     let [own, global] =
@@ -195,12 +198,17 @@ fn region<'t>(
     let (zones, path) = (region.field("zones").list(|zone| zone), path.field("zones"));
     errors.require_list(&path, &zones, "zones");
     for (index, entry) in zones.iter().enumerate() {
-        zone(*entry, region, &path.index(index), errors);
+        validate_zone(*entry, region, &path.index(index), errors);
     }
 }
 
 /// Checks that a zone sets each field, unless its region does.
-fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_zone<'t>(
+    zone: Cursor<'t>,
+    region: Cursor<'t>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
     errors.require_string(path, zone, "name");
     let is_set = |parent: Cursor<'t>, field: &&str| !parent.field(field).string().is_empty();
     if !is_set(region, &"datacenter") {

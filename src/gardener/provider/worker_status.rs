@@ -4,7 +4,7 @@
 
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 
-const fn field(name: &'static str, shape: Shape) -> Field {
+const fn typed_field(name: &'static str, shape: Shape) -> Field {
     Field {
         name,
         shape,
@@ -12,46 +12,51 @@ const fn field(name: &'static str, shape: Shape) -> Field {
     }
 }
 
-const fn text(name: &'static str) -> Field {
-    field(name, Shape::String)
+const fn string_field(name: &'static str) -> Field {
+    typed_field(name, Shape::String)
 }
 
-const CAPABILITIES: Field = field("capabilities", Shape::Map(&Shape::List(&Shape::String)));
+const CAPABILITIES: Field = typed_field("capabilities", Shape::Map(&Shape::List(&Shape::String)));
 
-const fn images(element: &'static Shape) -> Field {
-    field("machineImages", Shape::List(element))
+const fn images_field(element: &'static Shape) -> Field {
+    typed_field("machineImages", Shape::List(element))
 }
 
 pub(crate) static LOCAL: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&LOCAL_IMAGE)),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&LOCAL_IMAGE)),
     ],
 };
 
 static LOCAL_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
-    fields: &[text("name"), text("version"), text("image"), CAPABILITIES],
+    fields: &[
+        string_field("name"),
+        string_field("version"),
+        string_field("image"),
+        CAPABILITIES,
+    ],
 };
 
 pub(crate) static AWS: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&AWS_IMAGE)),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&AWS_IMAGE)),
     ],
 };
 
 static AWS_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
     fields: &[
-        text("name"),
-        text("version"),
-        text("ami"),
-        text("architecture"),
+        string_field("name"),
+        string_field("version"),
+        string_field("ami"),
+        string_field("architecture"),
         CAPABILITIES,
     ],
 };
@@ -59,25 +64,25 @@ static AWS_IMAGE: Type = Type {
 pub(crate) static AZURE: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&AZURE_IMAGE)),
-        field("vmoDependencies", Shape::Raw),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&AZURE_IMAGE)),
+        typed_field("vmoDependencies", Shape::Raw),
     ],
 };
 
 static AZURE_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
     fields: &[
-        text("name"),
-        text("version"),
-        field("acceleratedNetworking", Shape::Bool),
-        text("architecture"),
-        field("skipMarketplaceAgreement", Shape::Bool),
-        text("urn"),
-        text("id"),
-        text("communityGalleryImageID"),
-        text("sharedGalleryImageID"),
+        string_field("name"),
+        string_field("version"),
+        typed_field("acceleratedNetworking", Shape::Bool),
+        string_field("architecture"),
+        typed_field("skipMarketplaceAgreement", Shape::Bool),
+        string_field("urn"),
+        string_field("id"),
+        string_field("communityGalleryImageID"),
+        string_field("sharedGalleryImageID"),
         CAPABILITIES,
     ],
 };
@@ -85,19 +90,19 @@ static AZURE_IMAGE: Type = Type {
 pub(crate) static GCP: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&GCP_IMAGE)),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&GCP_IMAGE)),
     ],
 };
 
 static GCP_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
     fields: &[
-        text("name"),
-        text("version"),
-        text("image"),
-        text("architecture"),
+        string_field("name"),
+        string_field("version"),
+        string_field("image"),
+        string_field("architecture"),
         CAPABILITIES,
     ],
 };
@@ -105,21 +110,21 @@ static GCP_IMAGE: Type = Type {
 pub(crate) static OPENSTACK: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&OPENSTACK_IMAGE)),
-        field("serverGroupDependencies", Shape::Raw),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&OPENSTACK_IMAGE)),
+        typed_field("serverGroupDependencies", Shape::Raw),
     ],
 };
 
 static OPENSTACK_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
     fields: &[
-        text("name"),
-        text("version"),
-        text("image"),
-        text("id"),
-        text("architecture"),
+        string_field("name"),
+        string_field("version"),
+        string_field("image"),
+        string_field("id"),
+        string_field("architecture"),
         CAPABILITIES,
     ],
 };
@@ -127,19 +132,19 @@ static OPENSTACK_IMAGE: Type = Type {
 pub(crate) static ALICLOUD: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
-        text("kind"),
-        text("apiVersion"),
-        images(&Shape::Object(&ALICLOUD_IMAGE)),
+        string_field("kind"),
+        string_field("apiVersion"),
+        images_field(&Shape::Object(&ALICLOUD_IMAGE)),
     ],
 };
 
 static ALICLOUD_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
     fields: &[
-        text("name"),
-        text("version"),
-        text("id"),
-        field("encrypted", Shape::Bool),
+        string_field("name"),
+        string_field("version"),
+        string_field("id"),
+        typed_field("encrypted", Shape::Bool),
         CAPABILITIES,
     ],
 };

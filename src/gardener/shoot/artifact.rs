@@ -18,7 +18,7 @@ use crate::gardener::shoot::webhook;
 pub struct ImageLookupCache<'o, 'a> {
     catalog: Catalog<'o, 'a>,
     /// Keyed by image, version, region, machine type and architecture.
-    answers: Memo<Vec<u8>, Option<NoArtifact>>,
+    failures: Memo<Vec<u8>, Option<NoArtifact>>,
 }
 
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
@@ -26,12 +26,12 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
     pub fn new(catalog: Catalog<'o, 'a>) -> Self {
         Self {
             catalog,
-            answers: Memo::new(),
+            failures: Memo::new(),
         }
     }
 
     /// Returns why the lookup fails, or `None` if it succeeds.
-    fn missing(
+    fn find_failure(
         &self,
         image: &str,
         version: &str,
@@ -48,7 +48,7 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
                 .find(image, version, region, machine_type, architecture)
                 .err()
         };
-        self.answers.get_or_compute(key, look_up)
+        self.failures.get_or_compute(key, look_up)
     }
 }
 
@@ -77,7 +77,8 @@ pub fn check_image_references<'a>(
             continue;
         }
         let architecture = worker.architecture.unwrap_or_default();
-        let Some(why) = images.missing(*image.name, *version, region, *machine_type, architecture)
+        let Some(why) =
+            images.find_failure(*image.name, *version, region, *machine_type, architecture)
         else {
             continue;
         };

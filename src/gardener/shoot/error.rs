@@ -454,7 +454,7 @@ pub enum ImageCause<'a> {
 pub(super) struct ShootErrors<'a> {
     pub(super) list: Vec<ShootError<'a>>,
     /// Errors that the API server does not reach because it returns early.
-    pub(super) later: Vec<ShootError<'a>>,
+    pub(super) deferred: Vec<ShootError<'a>>,
     /// The index of the pool being validated.
     pub(super) worker: Option<usize>,
 }
@@ -495,13 +495,13 @@ impl<'a> ShootErrors<'a> {
             ..Self::default()
         };
         validate(&mut deferred);
-        self.later.append(&mut deferred.list);
+        self.deferred.append(&mut deferred.list);
     }
 
     /// All errors, with the deferred ones last.
     pub(super) fn into_all(self) -> Vec<ShootError<'a>> {
         let mut errors = self.list;
-        errors.extend(self.later);
+        errors.extend(self.deferred);
         errors
     }
 

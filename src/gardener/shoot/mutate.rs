@@ -22,7 +22,7 @@ const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 /// Defaults versions, architectures and images as far as possible. Returns the errors that the API
 /// server does not reach.
-pub(super) fn mutate<'a>(
+pub(super) fn apply_profile_defaults<'a>(
     shoot: &mut Shoot<'a>,
     old: Option<&StoredShoot<'a>>,
     catalog: &ProfileCatalog<'a>,

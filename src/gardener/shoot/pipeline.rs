@@ -112,7 +112,7 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         .catalog()
         .filter(|_| mutation.list.is_empty());
     let afterwards = catalog.map_or_else(Vec::new, |catalog| {
-        mutate::mutate(&mut shoot, old, catalog, &mut mutation)
+        mutate::apply_profile_defaults(&mut shoot, old, catalog, &mut mutation)
     });
     let skipped = Some(PoolSkipReason::Mutator).filter(|_| !mutation.list.is_empty());
     let mut admitted = AdmittedShoot {
@@ -263,7 +263,7 @@ pub fn default_shoot<'a>(
     let mut errors = ShootErrors::default();
     reference::check_resolvable(&shoot, false, &mut errors);
     if let ProfileAvailability::Offer(catalog) = profile {
-        mutate::mutate(&mut shoot, None, catalog, &mut errors);
+        mutate::apply_profile_defaults(&mut shoot, None, catalog, &mut errors);
     }
     reference::synchronize_fields(&mut shoot, None);
     let admitted = errors.list.is_empty() && !matches!(profile, ProfileAvailability::Absent { .. });

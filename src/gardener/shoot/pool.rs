@@ -35,7 +35,7 @@ pub struct PoolAdmissionKey<'a> {
     reserved: Option<[Option<Quantity>; 2]>,
     /// Whether omitted reservations get the cluster-wide defaults.
     is_cluster_wide: Option<bool>,
-    demand: WorkerRequirements,
+    requirements: WorkerRequirements,
 }
 
 impl<'s, 'a> StandalonePool<'s, 'a> {
@@ -80,7 +80,7 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
                 .kubernetes
                 .is_some()
                 .then_some(self.kubelet.is_cluster_wide),
-            demand: WorkerRequirements::of(worker, *shoot.provider.provider_type),
+            requirements: WorkerRequirements::of(worker, *shoot.provider.provider_type),
         }
     }
 

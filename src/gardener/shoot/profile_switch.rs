@@ -11,7 +11,7 @@ use crate::gardener::shoot::request::ProfileAvailability;
 enum RootProfile<'a> {
     /// The reference is invalid.
     None,
-    Of(&'a str),
+    Named(&'a str),
     /// The NamespacedCloudProfile is not in the input.
     Unknown,
 }
@@ -46,7 +46,7 @@ pub(super) fn validate_profile_switch<'a>(
                 old: *old_reference.name,
             });
         }
-        (RootProfile::Of(old), RootProfile::Of(new)) if old == new => {}
+        (RootProfile::Named(old), RootProfile::Named(new)) if old == new => {}
         _ => {
             let kind = if old_reference.kind.is_empty() {
                 "CloudProfile"
@@ -95,16 +95,16 @@ fn find_root_profile<'a>(
     profile: ProfileAvailability<'_, 'a>,
 ) -> RootProfile<'a> {
     match (reference.object_kind(), profile) {
-        (_, ProfileAvailability::Offer(catalog)) => RootProfile::Of(catalog.identity.family),
+        (_, ProfileAvailability::Offer(catalog)) => RootProfile::Named(catalog.identity.family),
         (Some(ObjectKind::CloudProfile), _) if !reference.name.is_empty() => {
-            RootProfile::Of(*reference.name)
+            RootProfile::Named(*reference.name)
         }
         (
             _,
             ProfileAvailability::Absent {
                 family: Some(family),
             },
-        ) => RootProfile::Of(family),
+        ) => RootProfile::Named(family),
         (
             Some(ObjectKind::NamespacedCloudProfile),
             ProfileAvailability::Absent { family: None },

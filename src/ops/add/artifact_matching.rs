@@ -23,18 +23,18 @@ struct ArtifactTarget<'a> {
     line: Option<u32>,
 }
 
-fn contains(names: &[&str], name: &str) -> bool {
+fn contains_ignoring_case(names: &[&str], name: &str) -> bool {
     names.iter().any(|known| known.eq_ignore_ascii_case(name))
 }
 
-fn values_of<'a>(capabilities: &'a CapabilityValues<'a>, name: &str) -> Option<&'a [&'a str]> {
+fn find_values<'a>(capabilities: &'a CapabilityValues<'a>, name: &str) -> Option<&'a [&'a str]> {
     capabilities
         .iter()
         .find(|(known, _)| known.eq_ignore_ascii_case(name))
         .map(|(_, values)| &values[..])
 }
 
-fn describe(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String {
+fn describe_target(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String {
     let region = region.map_or_else(
         || "the global image".to_owned(),
         |name| format!("region {name}"),
@@ -66,7 +66,7 @@ impl<'a> ArtifactTarget<'a> {
                 .map(|entry| (tree.key(entry.key), strings(entry.value).collect()))
                 .collect(),
             None => slots[0]
-                .of
+                .flavor
                 .iter()
                 .map(|name| (ARCHITECTURE, vec![name.as_str()]))
                 .collect(),
@@ -82,8 +82,12 @@ impl<'a> ArtifactTarget<'a> {
     fn supports(&self, requested: &CapabilityValues<'_>, defined: &CapabilityValues<'_>) -> bool {
         requested.iter().all(|(name, values)| {
             let supported =
-                values_of(&self.capabilities, name).or_else(|| values_of(defined, name));
-            supported.is_none_or(|supported| values.iter().all(|value| contains(supported, value)))
+                find_values(&self.capabilities, name).or_else(|| find_values(defined, name));
+            supported.is_none_or(|supported| {
+                values
+                    .iter()
+                    .all(|value| contains_ignoring_case(supported, value))
+            })
         })
     }
 
@@ -91,7 +95,7 @@ impl<'a> ArtifactTarget<'a> {
     fn is_exactly(&self, requested: &CapabilityValues<'_>) -> bool {
         self.capabilities.len() == requested.len()
             && requested.iter().all(|(name, values)| {
-                values_of(&self.capabilities, name).is_some_and(|own| own.len() == values.len())
+                find_values(&self.capabilities, name).is_some_and(|own| own.len() == values.len())
             })
     }
 }
@@ -119,19 +123,20 @@ pub(super) struct MatchedArtifacts {
 
 impl ArtifactMatcher<'_> {
     fn is_capability(&self, column: &str) -> bool {
-        column.eq_ignore_ascii_case(ARCHITECTURE) || values_of(&self.defined, column).is_some()
+        column.eq_ignore_ascii_case(ARCHITECTURE) || find_values(&self.defined, column).is_some()
     }
 
     fn is_known_column(&self, column: &str) -> bool {
-        contains(&["profile", "region"], column)
-            || contains(&self.fields, column)
+        contains_ignoring_case(&["profile", "region"], column)
+            || contains_ignoring_case(&self.fields, column)
             || self.is_capability(column)
     }
 
     /// Returns a row's region if neither the profile nor the copied version has it.
     fn unused_region<'r>(&self, row: &'r ArtifactRow, available: &[&str]) -> Option<&'r str> {
         row.get("region").filter(|region| {
-            !contains(available, region) && !self.regions.contains_key(&Some(region.to_lowercase()))
+            !contains_ignoring_case(available, region)
+                && !self.regions.contains_key(&Some(region.to_lowercase()))
         })
     }
 
@@ -141,7 +146,8 @@ impl ArtifactMatcher<'_> {
             let requested = vec![(ARCHITECTURE, vec![*architecture])];
             let is_supported =
                 |target: &ArtifactTarget<'_>| target.supports(&requested, &self.defined);
-            contains(&ARCHITECTURES, architecture) && !self.targets.iter().any(is_supported)
+            contains_ignoring_case(&ARCHITECTURES, architecture)
+                && !self.targets.iter().any(is_supported)
         })
     }
 
@@ -162,7 +168,7 @@ impl ArtifactMatcher<'_> {
             })
             .collect();
         let region = row.get("region");
-        let key = describe(region, &requested);
+        let key = describe_target(region, &requested);
         let mut candidates = self
             .regions
             .get(&region.map(str::to_lowercase))
@@ -306,7 +312,7 @@ pub(super) fn match_artifacts(
     }
     for target in &matcher.targets {
         if target.line.is_none() && target.slots.iter().any(|slot| !slot.value.is_empty()) {
-            let key = describe(target.slots[0].region, &target.capabilities);
+            let key = describe_target(target.slots[0].region, &target.capabilities);
             let message = format!("missing row for {key}");
             matched.errors.push(table.error(None, message));
         }

@@ -23,7 +23,7 @@ pub struct BlankReference {
 }
 
 /// Returns the image reference fields of a version.
-pub(super) fn reference_slots<'t>(
+pub(super) fn find_reference_slots<'t>(
     item: &'t DecodedObject<'_>,
     fields: Option<&ProviderFieldNames>,
     image: &str,
@@ -34,19 +34,19 @@ pub(super) fn reference_slots<'t>(
         .flat_map(|fields| find_version_lists(item, fields, image))
         .flat_map(|list| list.versions)
         .filter(|listed| listed.version == version)
-        .flat_map(|listed| listed.slots)
+        .flat_map(|listed| listed.references)
         .collect()
 }
 
 /// Pairs the references of the new version with those of the copied version `like`.
-pub(super) fn blank_references(
+pub(super) fn list_blank_references(
     new: &DecodedObject<'_>,
     fields: Option<&ProviderFieldNames>,
     (image, version): (&str, &str),
     (old, like): (&DecodedObject<'_>, &str),
 ) -> Vec<BlankReference> {
-    let new_slots = reference_slots(new, fields, image, version);
-    let old_slots = reference_slots(old, fields, image, like);
+    let new_slots = find_reference_slots(new, fields, image, version);
+    let old_slots = find_reference_slots(old, fields, image, like);
     new_slots
         .into_iter()
         .zip(old_slots)
@@ -58,7 +58,7 @@ pub(super) fn blank_references(
             path: slot.path.to_string(),
             field: slot.field,
             region: slot.region.map(str::to_owned),
-            of: slot.of,
+            of: slot.flavor,
             before: before.value.to_owned(),
         })
         .collect()

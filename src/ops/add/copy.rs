@@ -32,7 +32,7 @@ pub(super) struct VersionCopier<'a> {
     request: AddRequest<'a>,
     /// How the new version is classified.
     classification: Classification,
-    pub left_out: Vec<LifecycleChange>,
+    pub lifecycle_changes: Vec<LifecycleChange>,
     /// The existing versions to deprecate, each with the expiration date to set.
     pub deprecated: Vec<(&'a str, Option<Time>)>,
     now: Time,
@@ -58,16 +58,17 @@ impl<'a> VersionCopier<'a> {
             extension,
             request,
             classification,
-            left_out: Vec::new(),
+            lifecycle_changes: Vec::new(),
             deprecated: Vec::new(),
             now,
         };
-        copier.left_out = template.map_or_else(Vec::new, |template| copier.changes(template));
+        copier.lifecycle_changes =
+            template.map_or_else(Vec::new, |template| copier.list_lifecycle_changes(template));
         copier
     }
 
     /// Also deprecates the superseded versions, if `enabled`. An earlier expiration date is kept.
-    pub(crate) fn deprecating(mut self, enabled: bool, expiration: Option<Time>) -> Self {
+    pub(crate) fn with_deprecation(mut self, enabled: bool, expiration: Option<Time>) -> Self {
         if enabled {
             let entry = self.request.entry;
             for name in superseded_versions(self.spec, entry, self.now) {
@@ -81,13 +82,13 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
-    pub(crate) fn is_part_unknown(&self) -> bool {
+    pub(crate) fn is_provider_unsupported(&self) -> bool {
         let has_part = find_node(self.item, &"spec.providerConfig".into()).is_some();
         self.request.entry.what == EntryKind::ImageVersion && has_part && self.extension.is_none()
     }
 
     /// Returns the lifecycle fields that differ from the copied version.
-    fn changes(&self, template: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
+    fn list_lifecycle_changes(&self, template: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
         let classification_name = self.classification.as_str();
         let mut changes = Vec::new();
         let mut change = |field, before: String, after: Option<&str>| {
@@ -131,7 +132,7 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Returns the edited file. `references` replaces image references in the copy.
-    pub(crate) fn text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
+    pub(crate) fn edit_text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
         for (name, expiration) in &self.deprecated {
@@ -159,7 +160,7 @@ impl<'a> VersionCopier<'a> {
     fn copy_spec_entry(&self, path: &FieldPath, item: NodeId) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;
         let node = scratch.layout.tree.target(item);
-        for change in &self.left_out {
+        for change in &self.lifecycle_changes {
             let classification_name = || Fragment::Flow(json!(self.classification.as_str()));
             let value = match (&change.after, change.field) {
                 (None, _) => {
@@ -181,11 +182,11 @@ impl<'a> VersionCopier<'a> {
             };
             scratch.set(path, node, change.field, value, ("version", false))?;
         }
-        self.copy(scratch, path, item)
+        self.finish_copy(scratch, path, item)
     }
 
     /// Completes a copy by setting its version. `scratch` holds its other changes.
-    fn copy(
+    fn finish_copy(
         &self,
         mut scratch: ObjectEditor<'_>,
         path: &FieldPath,
@@ -237,12 +238,12 @@ impl<'a> VersionCopier<'a> {
         references: &HashMap<FieldPath, String>,
     ) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;
-        for slot in &listed.slots {
+        for slot in &listed.references {
             if let Some(value) = references.get(&slot.path) {
                 scratch.set_string(&slot.path, slot.node, value)?;
             }
         }
-        self.copy(scratch, path, listed.node)
+        self.finish_copy(scratch, path, listed.node)
     }
 }
 

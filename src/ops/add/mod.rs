@@ -30,7 +30,7 @@ use crate::ops::editing::{EditError, EditedFiles, find_version};
 pub use crate::ops::retire::EditErrorMessage;
 
 use artifact_matching::{MatchedArtifacts, match_artifacts};
-use artifacts::{blank_references, reference_slots};
+use artifacts::{find_reference_slots, list_blank_references};
 use copy::VersionCopier;
 use selection::{check_profile, select_template};
 
@@ -190,7 +190,7 @@ pub(crate) fn add_version<T>(
     let fields = extension
         .as_ref()
         .map(|extension| &extension.provider.fields);
-    let slots = reference_slots(item, fields, entry.image, like);
+    let slots = find_reference_slots(item, fields, entry.image, like);
     let matched = new_references(options.artifacts, item, &slots, &snapshot)?;
     let copier_for = |classification, deprecate: bool| {
         let request = AddRequest {
@@ -199,7 +199,7 @@ pub(crate) fn add_version<T>(
             ..request
         };
         VersionCopier::new(item, spec, extension.as_ref(), request, now)
-            .deprecating(deprecate, options.expiration)
+            .with_deprecation(deprecate, options.expiration)
     };
     let deprecate = options.deprecate_previous;
     let supported = deprecate.then_some(Classification::Supported);
@@ -207,12 +207,12 @@ pub(crate) fn add_version<T>(
     let uneditable = || EditError::Uneditable {
         profile: messages::describe_object(item),
     };
-    let text = copier.text(&matched.values).ok_or_else(uneditable)?;
+    let text = copier.edit_text(&matched.values).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
     let mut known_references = matched.values;
     known_references.retain(|_, value| !value.is_empty());
     let apply = |copier: &VersionCopier<'_>| {
-        let text = copier.text(&known_references)?;
+        let text = copier.edit_text(&known_references)?;
         Some(EditedFiles::new(sources, [(item.file, text.as_str())]))
     };
     let mut edited = apply(&copier).ok_or_else(uneditable)?;
@@ -232,7 +232,7 @@ pub(crate) fn add_version<T>(
         find_added(&new_snapshot.input.items, item, entry).ok_or_else(uneditable)?;
     let blanks = match options.artifacts {
         Some(_) => Vec::new(),
-        None => blank_references(new_item, fields, (entry.image, entry.name), (item, like)),
+        None => list_blank_references(new_item, fields, (entry.image, entry.name), (item, like)),
     };
     let are_reported = blanks.is_empty() || {
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
@@ -260,10 +260,10 @@ pub(crate) fn add_version<T>(
                 text: &text,
                 place: Place { file, span },
                 classification: version.classification_at(now).as_str(),
-                left_out: &copier.left_out,
+                left_out: &copier.lifecycle_changes,
                 artifacts: &blanks,
                 are_reported,
-                is_part_unknown: copier.is_part_unknown(),
+                is_part_unknown: copier.is_provider_unsupported(),
                 winners: &flavors::group_by_selected_flavor(
                     new_item,
                     new_snapshot.parents(),

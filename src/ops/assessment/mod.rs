@@ -253,7 +253,7 @@ impl<'a> Assessment<'a> {
         let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_severity(risks) {
             let category = match risk.decision {
-                RiskDecision::Stands | RiskDecision::Denied => Category::Risk,
+                RiskDecision::Unaccepted | RiskDecision::Denied => Category::Risk,
                 _ => Category::Accepted,
             };
             self.add(category, ItemContent::Risk(risk));

@@ -23,7 +23,7 @@ impl<'a> Assessment<'a> {
         let stays =
             |pool: &PlannedPool<'_>| !matches!(pool.shoot.event, ShootEvent::Deleted { .. });
         self.summary.nodes = plan.pools().filter(stays).collect();
-        let (steps, mut risks) = plan.arrange();
+        let (steps, mut risks) = plan.arrange_steps();
         let is_denied = self.exit.denies_risk(RiskKind::NodesReplaced).is_some();
         let needs_approval = |pool: &PlannedPool<'_>| {
             pool.may_replace_nodes()
@@ -40,7 +40,7 @@ impl<'a> Assessment<'a> {
             for risk in self.split_by_decision(risk) {
                 let pools = risk.affected_pools();
                 let decision = self.decide_node_risk(risk.kind(), &pools);
-                let category = if decision <= RiskDecision::Stands {
+                let category = if decision <= RiskDecision::Unaccepted {
                     at_risk.extend(pools.iter().map(|pool| pool.at));
                     Category::Risk
                 } else {
@@ -76,7 +76,7 @@ impl<'a> Assessment<'a> {
             single => return vec![single],
         };
         let decide =
-            |pool: PlannedPool<'a>| (self.decide_node_risk(kind, &[pool.affected()]), pool);
+            |pool: PlannedPool<'a>| (self.decide_node_risk(kind, &[pool.affected_pool()]), pool);
         let groups = group_by_key(pools.into_iter().map(decide)).into_iter();
         groups.map(|(_, pools)| rebuild(pools)).collect()
     }

@@ -18,7 +18,7 @@ pub(crate) enum RiskDecision<'p> {
     /// It matches `--deny-impact`, which overrides the policy.
     Denied,
     /// The policy does not accept it.
-    Stands,
+    Unaccepted,
     /// A forced upgrade that is announced early enough.
     HasNotice,
     /// The risk is not listed in `fail-on`.
@@ -97,13 +97,13 @@ impl<'p> LandscapePolicy<'p> {
             let shoot = qualified_name(pool.namespace, pool.shoot);
             let mut entries = self.policy.accept.iter();
             match entries.find(|entry| self.accepts(entry, risk.kind, &shoot)) {
-                None => return RiskDecision::Stands,
+                None => return RiskDecision::Unaccepted,
                 Some(entry) if reasons.contains(&entry.reason.as_str()) => {}
                 Some(entry) => reasons.push(entry.reason.as_str()),
             }
         }
         if reasons.is_empty() {
-            return RiskDecision::Stands;
+            return RiskDecision::Unaccepted;
         }
         RiskDecision::Accepted(reasons)
     }
@@ -156,8 +156,8 @@ impl<'p> ExitPolicy<'p> {
     ) -> bool {
         match (decision, self) {
             (RiskDecision::Denied, _) => true,
-            (RiskDecision::Stands, Self::Gate) => !pools.is_empty(),
-            (RiskDecision::Stands, _) => self.rejects(kind),
+            (RiskDecision::Unaccepted, Self::Gate) => !pools.is_empty(),
+            (RiskDecision::Unaccepted, _) => self.rejects(kind),
             _ => false,
         }
     }

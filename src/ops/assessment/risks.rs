@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
-use crate::analysis::impact::harm::potential_risk;
+use crate::analysis::impact::harm::find_potential_risk;
 use crate::analysis::impact::{
     AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, Risk,
 };
@@ -107,7 +107,8 @@ impl<'a> RiskFinder<'a> {
         for change in &object.details.changes {
             let denied = self.exit.denies_change(change);
             assessed.denied.extend(denied);
-            let risk = (change.risk).or_else(|| potential_risk(change).filter(|_| lacks_shoots));
+            let risk =
+                (change.risk).or_else(|| find_potential_risk(change).filter(|_| lacks_shoots));
             let category = match risk {
                 _ if object.is_removed_in_use() => Category::Error,
                 // A rejected change never takes effect, and its error describes it.
@@ -170,7 +171,7 @@ impl<'a> RiskFinder<'a> {
         let keyed = effects.into_iter().map(|(effect, denied)| {
             let risk = effect.risk();
             let decision = match denied {
-                _ if self.exit.rejects(risk.kind) => RiskDecision::Stands,
+                _ if self.exit.rejects(risk.kind) => RiskDecision::Unaccepted,
                 Some(_) => RiskDecision::Denied,
                 None => self.policy.decide(risk, effect.pools()),
             };

@@ -108,7 +108,7 @@ impl Summary {
             if risk.kind == RiskKind::UpdatesBlocked {
                 blocked.extend(shoots.clone());
             }
-            if risk.decision <= RiskDecision::Stands {
+            if risk.decision <= RiskDecision::Unaccepted {
                 self.may_harm_others |= risk.pools.is_empty();
                 at_risk.extend(shoots);
             }

@@ -12,7 +12,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
-use crate::ops::diff::{Comparison, Revisions, compare};
+use crate::ops::diff::{Comparison, Revisions, compare_revisions};
 
 pub(crate) use new_findings::LintComparison;
 
@@ -117,7 +117,7 @@ pub(crate) fn check_change<T>(
         baseline: None,
         ..settings.clone()
     };
-    compare(revisions, &unsuppressed, |compared| {
+    compare_revisions(revisions, &unsuppressed, |compared| {
         comparison.account_for_operations(request, &compared.diff);
         comparison.reconcile(compared, sources);
         report(compared, comparison)

@@ -27,7 +27,7 @@ pub(crate) struct LintComparison {
 }
 
 /// Identifies a finding independently of its position in the file.
-fn identity(finding: &Finding) -> (&'static str, String) {
+fn identify_finding(finding: &Finding) -> (&'static str, String) {
     let subject = &finding.subject;
     (
         finding.rule,
@@ -74,13 +74,13 @@ impl LintComparison {
         let mut in_base: HashMap<_, usize> = HashMap::new();
         for finding in lint_base(&findings.iter().map(|finding| finding.place.file).collect()) {
             *in_base
-                .entry((identity(&finding), path(&finding)))
+                .entry((identify_finding(&finding), path(&finding)))
                 .or_default() += 1;
         }
         for finding in findings {
             let existed = [path(&finding), None].into_iter().any(|path| {
                 let count = in_base
-                    .get_mut(&(identity(&finding), path))
+                    .get_mut(&(identify_finding(&finding), path))
                     .filter(|count| **count > 0);
                 count.map(|count| *count -= 1).is_some()
             });

@@ -64,10 +64,10 @@ impl LintComparison {
                 .findings
                 .iter()
                 .filter(|error| error.severity == Severity::Error);
-            on_update.extend(errors.map(identify));
+            on_update.extend(errors.map(locate_finding));
         }
         let taken = self.errors.extract_if(.., |error| {
-            is_unchanged_shoot(error) && !on_update.contains(&identify(error))
+            is_unchanged_shoot(error) && !on_update.contains(&locate_finding(error))
                 || is_unchanged(error) && error.rule == ALREADY_IN_PARENT
         });
         taken
@@ -100,12 +100,12 @@ fn find_creation_warnings(request: CheckRequest<'_>, added: &HashSet<ObjectName>
         };
         lint_with_context(request.sources, &files, &[], &[], &settings).findings
     });
-    let known: HashSet<_> = on_update.iter().map(identify).collect();
+    let known: HashSet<_> = on_update.iter().map(locate_finding).collect();
     on_create.retain(|finding| {
         finding.severity == Severity::Warning
             && is_shoot(finding)
             && added.contains(&object_name(finding))
-            && !known.contains(&identify(finding))
+            && !known.contains(&locate_finding(finding))
     });
     on_create
 }
@@ -127,6 +127,6 @@ fn object_name(finding: &Finding) -> ObjectName {
     (finding.place.file, finding.subject.qualified())
 }
 
-fn identify(finding: &Finding) -> (&'static str, Place) {
+fn locate_finding(finding: &Finding) -> (&'static str, Place) {
     (finding.rule, finding.place)
 }

@@ -86,7 +86,7 @@ impl ChangedObject<'_> {
     }
 
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
-    pub(super) fn may_concern_users(&self) -> bool {
+    pub(super) fn may_affect_users(&self) -> bool {
         let may_affect = |impact: &Impact<'_>| match impact.kind() {
             ImpactKind::Impossible
             | ImpactKind::NoArtifact

@@ -8,7 +8,7 @@ use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
 use crate::check::apply::{
-    MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate,
+    MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate_changes,
 };
 use crate::check::lint;
 use crate::check::rules::{self, RuleRole};
@@ -54,14 +54,14 @@ fn apply_change<'a>(
         old: pair.old.filter(|_| pair.state != ChangeState::Renamed),
         new: pair.new,
         is_changed: pair.state != ChangeState::Same,
-        is_selected: pair.asked,
+        is_selected: pair.is_selected,
     });
     // Objects that could not be paired still exist.
     let unpaired = ambiguous.iter().flat_map(|group| group.new.iter().copied());
     let unchanged = unpaired.chain(&context.items).map(ObjectChange::context);
     let changes: Vec<_> = paired.chain(unchanged).collect();
     let is_incomplete = new.hides_objects || context.hides_objects;
-    simulate(
+    simulate_changes(
         Store::new(sources, settings).with_projects(&[new, context]),
         &changes,
         exports,

@@ -34,11 +34,13 @@ pub(super) fn merge_into_parents<'m, 'p>(
         for child in children {
             let (object, details) = &mut objects[child];
             let entries = child_entries(object.item);
-            merger.take(&mut details.changes, |change| entries.concerns(change));
+            merger.take_inherited(&mut details.changes, |change| {
+                entries.is_involved_in(change)
+            });
             let risks = std::mem::take(&mut details.risks);
             objects[parent].1.risks.extend(risks);
         }
-        objects[parent].1.changes = merger.done();
+        objects[parent].1.changes = merger.finish();
     }
     objects.retain(|(object, details)| {
         object.state != ChangeState::Same
@@ -76,7 +78,7 @@ impl ChildEntries<'_> {
     }
 
     /// Whether an impact involves one of these entries.
-    fn concerns(&self, impact: &Impact<'_>) -> bool {
+    fn is_involved_in(&self, impact: &Impact<'_>) -> bool {
         // No wildcard, so that a new kind has to be classified here.
         let is_about_combinations = match impact.kind() {
             ImpactKind::Incompatible

@@ -96,7 +96,7 @@ pub(super) fn sort_missing_profiles<'a>(
 ) {
     let dependent = pairs.iter().filter(|pair| depends_on_profile(pair));
     let dependent: Vec<_> = dependent
-        .filter_map(|pair| Some((pair.new?, pair.asked)))
+        .filter_map(|pair| Some((pair.new?, pair.is_selected)))
         .collect();
     let item_key = |item: &DecodedObject<'_>| (item.file, item.subject().qualified());
     let finding_key = |finding: &Finding| (finding.place.file, finding.subject.qualified());

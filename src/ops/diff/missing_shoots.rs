@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::impact::Change;
-use crate::analysis::impact::harm::potential_risk;
+use crate::analysis::impact::harm::find_potential_risk;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::ops::diff::ChangedObject;
 
@@ -12,7 +12,7 @@ use crate::ops::diff::ChangedObject;
 pub(crate) const NO_SHOOTS: &str = "input/no-shoots";
 
 /// Returns a note if the change would harm the Shoots of a profile, but `revision` has none.
-pub(super) fn note(
+pub(super) fn build_note(
     object: &ChangedObject<'_>,
     changes: &[Change<'_>],
     revision: &Snapshot<'_>,
@@ -20,7 +20,7 @@ pub(super) fn note(
     let is_unassessed = object.profiles.is_some()
         && changes
             .iter()
-            .any(|change| potential_risk(change).is_some())
+            .any(|change| find_potential_risk(change).is_some())
         && !revision.has_shoots(object.item);
     is_unassessed.then(|| Finding {
         subject: Arc::clone(object.item.subject()),

@@ -47,7 +47,7 @@ pub use verdict::ChangeVerdict;
 use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
 use shadows::RevisionFiles;
-use shoots::OneSide;
+use shoots::ReferencedProfiles;
 
 /// The parsed files of two revisions.
 #[derive(Debug)]
@@ -124,11 +124,11 @@ pub fn diff<T>(
     settings: &Settings,
     consume: impl FnOnce(&Diff<'_>) -> T,
 ) -> T {
-    compare(revisions, settings, |comparison| consume(&comparison.diff))
+    compare_revisions(revisions, settings, |comparison| consume(&comparison.diff))
 }
 
 /// Compares two revisions like [`diff`], and passes the complete result to `consume`.
-pub(crate) fn compare<T>(
+pub(crate) fn compare_revisions<T>(
     mut revisions: Revisions<'_>,
     settings: &Settings,
     consume: impl FnOnce(&Comparison<'_>) -> T,
@@ -183,11 +183,11 @@ pub(crate) fn compare<T>(
         landscapes: [landscape, &shared],
     };
     let (before, after) = (revision(old, &old_side), revision(new, &new_side));
-    let shadowed = shadows::newly_shadowed_entries(sources, before, after, &pairs, settings);
+    let shadowed = shadows::find_newly_shadowed_entries(sources, before, after, &pairs, settings);
     findings.extend(shadowed);
     let (rejected, mut unchecked, mut notes) = findings::partition_findings(findings);
-    let mut open = open_questions::unpaired_objects(&ambiguous, is_selected);
-    let has_objects = pairs.iter().any(|pair| pair.asked) || !open.is_empty();
+    let mut open = open_questions::find_unpaired_objects(&ambiguous, is_selected);
+    let has_objects = pairs.iter().any(|pair| pair.is_selected) || !open.is_empty();
 
     let compared = objects::ComparedRevisions {
         old: &old_side,
@@ -210,18 +210,19 @@ pub(crate) fn compare<T>(
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
     let sides = shoot_profiles.as_ref().zip(shoot_matchers.as_ref());
     let now = settings.now;
-    let sides = sides
-        .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
+    let sides = sides.map(|(profiles, matchers)| {
+        [0, 1].map(|i| ReferencedProfiles::new(profiles[i], &matchers[i], now))
+    });
     let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &compared.snapshots;
     let nodes = NodePlan::new(&pairs, &compared, &exports, &rejected);
     nodes.mark_explained(&mut objects, &mut details, after);
     for (object, details) in objects.iter().zip(&details) {
-        notes.extend(missing_shoots::note(object, &details.changes, after));
+        notes.extend(missing_shoots::build_note(object, &details.changes, after));
     }
     // An unchanged unreadable document matters only if it may use something that changes.
     let needs_users = open_questions::any_removes_entries(&pairs)
-        || objects.iter().any(ChangedObject::may_concern_users);
+        || objects.iter().any(ChangedObject::may_affect_users);
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         let may_use = with_users.get(&document);

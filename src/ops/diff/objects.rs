@@ -23,7 +23,7 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 use crate::ops::diff::inherited::{self, compare_names};
-use crate::ops::diff::shoots::{OneSide, ShootComparer};
+use crate::ops::diff::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
 use crate::ops::diff::unreadable::HiddenObjects;
@@ -35,7 +35,7 @@ pub(super) struct ObjectPair<'a> {
     pub old: Option<&'a DecodedObject<'a>>,
     pub new: Option<&'a DecodedObject<'a>>,
     /// Whether the object is selected for the report, rather than context.
-    pub asked: bool,
+    pub is_selected: bool,
 }
 
 impl<'a> ObjectPair<'a> {
@@ -46,12 +46,12 @@ impl<'a> ObjectPair<'a> {
 
     /// Whether the object is selected, and is added, removed or modified.
     pub(crate) fn is_selected_change(&self) -> bool {
-        self.asked && self.state != ChangeState::Same
+        self.is_selected && self.state != ChangeState::Same
     }
 
     /// The old and the new revision, if the object is selected and is modified under the same name.
     pub(crate) fn selected_update(&self) -> Option<[&'a DecodedObject<'a>; 2]> {
-        (self.asked && self.state == ChangeState::Changed).then_some([self.old?, self.new?])
+        (self.is_selected && self.state == ChangeState::Changed).then_some([self.old?, self.new?])
     }
 
     /// Whether the absent revision may be in an unreadable document.
@@ -59,7 +59,7 @@ impl<'a> ObjectPair<'a> {
         let may_contain = |hidden: &HiddenObjects, item: Option<&DecodedObject<'_>>| {
             item.is_some_and(|item| {
                 let (kind, namespace, name) = item.key();
-                hidden.may_hold(kind, namespace, name)
+                hidden.may_contain(kind, namespace, name)
             })
         };
         match self.state {
@@ -90,7 +90,7 @@ pub(super) fn pair_objects<'a>(
             state,
             old,
             new,
-            asked: [old, new]
+            is_selected: [old, new]
                 .into_iter()
                 .flatten()
                 .any(|item| is_selected(item.file)),
@@ -125,7 +125,7 @@ fn pair_renamed<'a>(
                 state: ChangeState::Renamed,
                 old: Some(before),
                 new: Some(after),
-                asked: true,
+                is_selected: true,
             });
             pairs.sort_by_key(|pair| pair.item().map(DecodedObject::key));
         }
@@ -152,7 +152,7 @@ pub(super) struct ObjectComparison<'a> {
     /// The stored and the merged object, for a Shoot whose manifests do not determine them.
     stored_shoot: Option<[&'a DecodedObject<'a>; 2]>,
     /// The objects that still reference the removed or renamed profile.
-    lost: DanglingReferences<'a>,
+    referrers: DanglingReferences<'a>,
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
     /// The old and the new effective profile.
@@ -192,13 +192,13 @@ impl<'a> ComparedRevisions<'a> {
             .filter_map(|pair| Some((pair.item()?.object_id(), pair)))
             .collect();
         let is_removed = |pair: &ObjectPair<'_>| {
-            matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.asked
+            matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
         };
         let before = (pairs.iter().any(is_removed))
             .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), pairs));
         let same_name: BTreeSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
-            .flat_map(|side| duplicate_keys(side.items.iter().chain(&self.context.items)))
+            .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
             .collect();
         let mut jobs = Vec::new();
         let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
@@ -231,14 +231,14 @@ impl<'a> ComparedRevisions<'a> {
             });
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
             let referrers = removed
-                .map(|(old, before)| before.lost(old, &uses))
+                .map(|(old, before)| before.find_dangling(old, &uses))
                 .unwrap_or_default();
             Some(ObjectComparison {
                 pair,
                 item,
                 users: users.collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
-                lost: referrers,
+                referrers,
                 has_namesake: same_name.contains(&item.key()),
                 profiles,
                 lacks_flavors,
@@ -260,7 +260,7 @@ impl<'a> ComparedRevisions<'a> {
                 state: ChangeState::Same,
                 old: Some(uses.item),
                 new: Some(uses.item),
-                asked: false,
+                is_selected: false,
             };
             let pair = pairs_by_id.get(child).map_or(unchanged, |pair| **pair);
             // A changed child is already listed. One without entries or Shoots is unaffected.
@@ -279,7 +279,7 @@ impl<'a> ComparedRevisions<'a> {
         pairs: &[ObjectPair<'a>],
     ) -> Option<[&ShootProfiles<'a>; 2]> {
         let updates_shoot = |pair: &ObjectPair<'_>| {
-            pair.asked
+            pair.is_selected
                 && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
                 && (pair.new).is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         };
@@ -290,7 +290,7 @@ impl<'a> ComparedRevisions<'a> {
         &self,
         jobs: &'m [ObjectComparison<'m>],
         matchers: &'m [MatcherPair<'m>],
-        shoots: Option<&[OneSide<'m>; 2]>,
+        shoots: Option<&[ReferencedProfiles<'m>; 2]>,
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
@@ -334,7 +334,7 @@ impl<'a> ComparedRevisions<'a> {
 }
 
 /// The keys shared by several objects.
-fn duplicate_keys<'a>(
+fn find_duplicate_keys<'a>(
     items: impl Iterator<Item = &'a DecodedObject<'a>>,
 ) -> BTreeSet<ObjectKey<'a>> {
     let (mut seen, mut duplicates) = (BTreeSet::new(), BTreeSet::new());
@@ -373,8 +373,8 @@ fn compare_object<'m>(
         }
         details.unanalyzed = find_unanalyzed_fields([before, after], None);
     }
-    if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
-        let pools = (job.lost.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
+    if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
+        let pools = (job.referrers.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
         let impact = Impact::removed(job.item.name_at(), pools.collect());
         details.changes.push(Change::from(impact));
     }
@@ -386,7 +386,7 @@ fn compare_object<'m>(
         has_namesake: job.has_namesake,
         other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
-        lost: job.lost.clone(),
+        lost: job.referrers.clone(),
         lacks_flavors: job.lacks_flavors,
         impacts: Vec::new(),
     };
@@ -407,7 +407,8 @@ fn referencing_shoot<'a>(
         });
     };
     let old = pair.old?;
-    let stays = pair.state != ChangeState::Renamed && refers_to(old) == refers_to(new);
+    let stays =
+        pair.state != ChangeState::Renamed && profile_reference(old) == profile_reference(new);
     stays.then_some(ReferencingShoot {
         old,
         new,
@@ -429,9 +430,9 @@ pub(super) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<Matche
 struct OldReferences<'a> {
     uses: UsageIndex<'a>,
     /// Maps each old object to its new revision, or to `None` if it is removed.
-    now: BTreeMap<ObjectId<'a>, Option<&'a DecodedObject<'a>>>,
+    successors: BTreeMap<ObjectId<'a>, Option<&'a DecodedObject<'a>>>,
     /// The objects of the new revision that already existed.
-    known: BTreeSet<ObjectId<'a>>,
+    existing: BTreeSet<ObjectId<'a>>,
 }
 
 impl<'a> OldReferences<'a> {
@@ -445,11 +446,19 @@ impl<'a> OldReferences<'a> {
             .filter(|pair| pair.old.is_some())
             .filter_map(|pair| Some(pair.new?.object_id()))
             .collect();
-        Self { uses, now, known }
+        Self {
+            uses,
+            successors: now,
+            existing: known,
+        }
     }
 
     /// The objects that still reference a removed profile, even if another profile has its name.
-    fn lost(&self, old: &DecodedObject<'a>, after: &UsageIndex<'a>) -> DanglingReferences<'a> {
+    fn find_dangling(
+        &self,
+        old: &DecodedObject<'a>,
+        after: &UsageIndex<'a>,
+    ) -> DanglingReferences<'a> {
         let (kind, meta) = (old.object.kind, &old.object.meta);
         let old_uses = self
             .uses
@@ -464,16 +473,17 @@ impl<'a> OldReferences<'a> {
                 .map(|shoot| shoot.item);
             uses.children.iter().copied().chain(shoots)
         });
-        let find_remaining = |user: &'a DecodedObject<'a>| match self.now.get(&user.object_id()) {
-            Some(new) => new.filter(|new| refers_to(new) == refers_to(user)),
-            None => Some(user),
-        };
+        let find_remaining =
+            |user: &'a DecodedObject<'a>| match self.successors.get(&user.object_id()) {
+                Some(new) => new.filter(|new| profile_reference(new) == profile_reference(user)),
+                None => Some(user),
+            };
         let mut referrers: Vec<&'a DecodedObject<'a>> = users.filter_map(find_remaining).collect();
         // New objects had no reference in the old revision, so match them by name.
         let refers_to_removed = |dangling: &&DanglingReference<'a>| {
             let same = dangling.kind == kind.as_str()
                 && dangling.name == *meta.name
-                && !self.known.contains(&dangling.item.object_id());
+                && !self.existing.contains(&dangling.item.object_id());
             same && (!kind.namespaced() || *dangling.item.object.meta.namespace == *meta.namespace)
         };
         let new_users = after.dangling.iter().filter(refers_to_removed);
@@ -489,7 +499,7 @@ impl<'a> OldReferences<'a> {
 }
 
 /// The kind and name of an object's profile or parent.
-fn refers_to<'a>(item: &DecodedObject<'a>) -> Option<(Option<ObjectKind>, &'a str)> {
+fn profile_reference<'a>(item: &DecodedObject<'a>) -> Option<(Option<ObjectKind>, &'a str)> {
     match &item.body {
         ObjectSpec::Shoot(profile) => {
             profile.map(|reference| (reference.object_kind(), *reference.name))

@@ -80,7 +80,7 @@ impl OpenQuestion {
 }
 
 /// Returns a question for each ambiguous group that includes a selected file.
-pub(super) fn unpaired_objects(
+pub(super) fn find_unpaired_objects(
     ambiguous: &[AmbiguousGroup<'_>],
     is_selected: impl Fn(FileId) -> bool,
 ) -> Vec<OpenQuestion> {
@@ -103,7 +103,7 @@ pub(super) fn find_open_questions<'a>(
     let old_uses = (!removed.is_empty()).then(|| before.uses_as_written());
     for pair in pairs
         .iter()
-        .filter(|pair| pair.asked && removes_entries(pair))
+        .filter(|pair| pair.is_selected && removes_entries(pair))
     {
         let Some(item) = pair.item() else {
             continue;
@@ -116,7 +116,9 @@ pub(super) fn find_open_questions<'a>(
         };
         let orphans = after.orphaned_shoots(item);
         if !orphans.is_empty() {
-            let profiles = orphans.iter().filter_map(|shoot| profile_of(shoot));
+            let profiles = orphans
+                .iter()
+                .filter_map(|shoot| qualified_profile_name(shoot));
             let profiles: BTreeSet<String> = profiles.collect();
             questions.push(question(
                 OpenReason::MissingProfiles(profiles.into_iter().collect()),
@@ -142,7 +144,7 @@ pub(super) fn find_open_questions<'a>(
         .map(|item| (item.object_id(), item))
         .collect();
     questions.extend(find_unnamed_versions(pairs, revisions));
-    questions.extend(duplicate_objects(&changed, revisions));
+    questions.extend(find_duplicate_shoots(&changed, revisions));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
         let candidates =
@@ -171,7 +173,7 @@ pub(super) fn find_open_questions<'a>(
 
 /// Finds the added or changed Shoots that an unchanged file of their landscape defines differently.
 /// Applying both would update one Shoot twice. Duplicate profiles make references ambiguous instead.
-fn duplicate_objects<'a>(
+fn find_duplicate_shoots<'a>(
     changed: &BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>>,
     revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
@@ -206,7 +208,7 @@ fn duplicate_objects<'a>(
 }
 
 /// The qualified name of a Shoot's NamespacedCloudProfile, such as `garden-a/own`.
-fn profile_of(shoot: &DecodedObject<'_>) -> Option<String> {
+fn qualified_profile_name(shoot: &DecodedObject<'_>) -> Option<String> {
     let ObjectSpec::Shoot(reference) = &shoot.body else {
         return None;
     };
@@ -216,7 +218,9 @@ fn profile_of(shoot: &DecodedObject<'_>) -> Option<String> {
 
 /// Whether any selected profile loses something that Shoots may use.
 pub(super) fn any_removes_entries(pairs: &[ObjectPair<'_>]) -> bool {
-    pairs.iter().any(|pair| pair.asked && removes_entries(pair))
+    pairs
+        .iter()
+        .any(|pair| pair.is_selected && removes_entries(pair))
 }
 
 /// The locations of the `removed` objects that use an entry which this profile loses. The API server

@@ -22,7 +22,7 @@ pub(super) struct RevisionFiles<'r, 'a> {
 }
 
 /// Returns the findings for newly shadowed entries.
-pub(super) fn newly_shadowed_entries(
+pub(super) fn find_newly_shadowed_entries(
     sources: &Sources,
     old: RevisionFiles<'_, '_>,
     new: RevisionFiles<'_, '_>,
@@ -44,12 +44,12 @@ pub(super) fn newly_shadowed_entries(
         .filter_map(|pair| Some((pair.new?.object_id(), pair.old?.object_id())))
         .collect();
     let mut known: BTreeMap<(ObjectId<'_>, String), usize> = BTreeMap::new();
-    for (child, finding) in old.shadowed(sources, &parents, settings) {
+    for (child, finding) in old.find_shadowed_entries(sources, &parents, settings) {
         *known
             .entry((child.object_id(), finding.message))
             .or_default() += 1;
     }
-    let mut findings = new.shadowed(sources, &parents, settings);
+    let mut findings = new.find_shadowed_entries(sources, &parents, settings);
     findings.retain(|(child, finding)| {
         let id = child.object_id();
         let before = partners.get(&id).copied().unwrap_or(id);
@@ -76,7 +76,7 @@ impl<'a> RevisionFiles<'_, 'a> {
     }
 
     /// The findings for shadowed entries of `parents`, each with its child.
-    fn shadowed(
+    fn find_shadowed_entries(
         &self,
         sources: &Sources,
         parents: &BTreeSet<&str>,

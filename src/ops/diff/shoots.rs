@@ -9,12 +9,12 @@ use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles
 use crate::base::model::time::Time;
 
 /// The profiles that the Shoots of one revision reference.
-pub(super) struct OneSide<'m> {
-    referred: &'m ShootProfiles<'m>,
-    sides: BTreeMap<usize, ProfileRevision<'m>>,
+pub(super) struct ReferencedProfiles<'m> {
+    index: &'m ShootProfiles<'m>,
+    revisions: BTreeMap<usize, ProfileRevision<'m>>,
 }
 
-impl<'m> OneSide<'m> {
+impl<'m> ReferencedProfiles<'m> {
     pub(crate) fn new(
         referred: &'m ShootProfiles<'m>,
         matchers: &'m ProfileMatchers<'m, 'm>,
@@ -26,21 +26,24 @@ impl<'m> OneSide<'m> {
                 (*index, ProfileRevision::new(profile, matcher, now))
             })
             .collect();
-        Self { referred, sides }
+        Self {
+            index: referred,
+            revisions: sides,
+        }
     }
 }
 
 /// Compares the two revisions of changed Shoots, which share the forecasters of their profiles.
 pub(super) struct ShootComparer<'s, 'm> {
-    sides: &'s [OneSide<'m>; 2],
+    sides: &'s [ReferencedProfiles<'m>; 2],
     forecasters: [BTreeMap<usize, Forecaster<'s, 'm>>; 2],
     now: Time,
 }
 
 impl<'s, 'm> ShootComparer<'s, 'm> {
-    pub(crate) fn new(sides: &'s [OneSide<'m>; 2], now: Time) -> Self {
+    pub(crate) fn new(sides: &'s [ReferencedProfiles<'m>; 2], now: Time) -> Self {
         let forecasters = sides.each_ref().map(|side| {
-            let profiles = side.sides.iter();
+            let profiles = side.revisions.iter();
             profiles
                 .map(|(index, profile)| (*index, profile.forecaster(now)))
                 .collect()
@@ -56,10 +59,10 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         &self,
         items: [&'m DecodedObject<'m>; 2],
     ) -> (Vec<Change<'m>>, Vec<ShootRisk<'m>>) {
-        let indexes = [0, 1].map(|side| Some(self.sides[side].referred.of(items[side])?.0));
+        let indexes = [0, 1].map(|side| Some(self.sides[side].index.of(items[side])?.0));
         let [old, new] = [0, 1].map(|side| ShootRevision {
             item: items[side],
-            profile: indexes[side].and_then(|index| self.sides[side].sides.get(&index)),
+            profile: indexes[side].and_then(|index| self.sides[side].revisions.get(&index)),
         });
         let forecasters = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
         let risks = match ([old.profile, new.profile], forecasters) {

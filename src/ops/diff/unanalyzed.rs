@@ -102,19 +102,19 @@ pub(super) fn find_unanalyzed_fields(
     let mut finder = FieldFinder {
         analyzed,
         file: items[1].file,
-        found: Vec::new(),
+        fields: Vec::new(),
     };
     for path in ["metadata.annotations", "metadata.labels", "spec"] {
         let values = items.map(|item| path.split('.').fold(item.cursor(), Cursor::field));
         finder.find_sections(values, path, path);
     }
-    finder.found
+    finder.fields
 }
 
 struct FieldFinder {
     analyzed: Vec<&'static str>,
     file: FileId,
-    found: Vec<UnanalyzedField>,
+    fields: Vec<UnanalyzedField>,
 }
 
 impl FieldFinder {
@@ -151,7 +151,7 @@ impl FieldFinder {
         if old.same_as(new) {
             return;
         }
-        let count = self.found.len();
+        let count = self.fields.len();
         let are = |kind| (values.iter()).all(|value| value.value() == kind || !value.is_set());
         if are(NodeValue::Mapping) {
             // The header of an added or removed extension config is no setting of its own.
@@ -172,13 +172,13 @@ impl FieldFinder {
                 }
             }
         }
-        if self.found.len() == count {
+        if self.fields.len() == count {
             self.add(values, section, path.to_owned());
         }
     }
 
     fn add(&mut self, values: [Cursor<'_>; 2], section: &str, path: String) {
-        self.found.push(UnanalyzedField {
+        self.fields.push(UnanalyzedField {
             section: section.to_owned(),
             path,
             place: Place {
@@ -194,13 +194,13 @@ impl FieldFinder {
 }
 
 /// A cursor for a value that `parent` lacks.
-fn absent(parent: Cursor<'_>) -> Cursor<'_> {
+fn absent_value(parent: Cursor<'_>) -> Cursor<'_> {
     parent.field("\0")
 }
 
 /// Pairs the fields of two maps, in alphabetical order.
 fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
-    let (mut fields, neither) = (BTreeMap::new(), maps.map(absent));
+    let (mut fields, neither) = (BTreeMap::new(), maps.map(absent_value));
     for (side, map) in maps.into_iter().enumerate() {
         for (name, value) in map.map(|name, value| (*name, value)).value {
             fields.entry(name).or_insert(neither)[side] = value;
@@ -211,7 +211,7 @@ fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> 
 
 /// Pairs the entries of two lists by name.
 fn pair_entries<'t>(lists: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
-    let (mut entries, neither) = (BTreeMap::new(), lists.map(absent));
+    let (mut entries, neither) = (BTreeMap::new(), lists.map(absent_value));
     for (side, list) in lists.into_iter().enumerate() {
         for entry in list.list(|entry| entry).value {
             entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;

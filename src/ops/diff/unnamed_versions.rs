@@ -46,7 +46,8 @@ pub(super) fn find_unnamed_versions<'a>(
         if removed.kubernetes.is_empty() && removed.images.is_empty() {
             continue;
         }
-        let by_profile = by_profile.get_or_insert_with(|| unresolved_shoots(pairs, revisions));
+        let by_profile =
+            by_profile.get_or_insert_with(|| index_unresolved_shoots(pairs, revisions));
         let shoots = by_profile
             .get(&item.object_id())
             .map_or(&[][..], Vec::as_slice);
@@ -64,7 +65,7 @@ pub(super) fn find_unnamed_versions<'a>(
                 prefixes.add(group.iter().map(|shoot| shoot.item), &profile, now);
             }
         }
-        let (kubernetes, images) = possible_users(shoots, before, &removed, &prefixes);
+        let (kubernetes, images) = find_possible_users(shoots, before, &removed, &prefixes);
         for (unnamed, by_pools) in [(kubernetes, false), (images, true)] {
             if unnamed.users.is_empty() {
                 continue;
@@ -88,7 +89,7 @@ pub(super) fn find_unnamed_versions<'a>(
 }
 
 /// Indexes the existing Shoots with unknown stored versions by their profile and by its parent.
-fn unresolved_shoots<'a>(
+fn index_unresolved_shoots<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
 ) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
@@ -136,7 +137,7 @@ fn unresolved_shoots<'a>(
 }
 
 /// The possible users of the removed Kubernetes versions, and of the removed image versions.
-fn possible_users<'a>(
+fn find_possible_users<'a>(
     shoots: &[UnresolvedShoot<'a>],
     before: &CloudProfile<'a>,
     removed_versions: &RemovedVersions<'a>,

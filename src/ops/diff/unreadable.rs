@@ -19,14 +19,14 @@ pub(super) struct HiddenObjects {
     named: BTreeSet<(ObjectKind, String, String)>,
     /// The names of objects of unknown kind.
     unknown_kind_names: BTreeSet<String>,
-    anything: bool,
+    may_be_any_object: bool,
     documents: BTreeSet<(FileId, usize)>,
 }
 
 impl HiddenObjects {
     /// Whether the given object may be in an unreadable document.
-    pub(crate) fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
-        self.anything
+    pub(crate) fn may_contain(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
+        self.may_be_any_object
             || self.unknown_kind_names.contains(name)
             || self
                 .named
@@ -40,7 +40,7 @@ impl HiddenObjects {
 
     /// Records the unrecognized parts of a document that is otherwise compared.
     fn add_part(&mut self, file: &ParsedFile<'_>, document: &YamlDocument<'_>) {
-        self.anything |= file.lost_manifest(document).is_some();
+        self.may_be_any_object |= file.lost_manifest(document).is_some();
         for content in object::classify_document(&document.tree, file.text) {
             let prefix = match &content {
                 DocumentContent::Unknown(unknown) => &unknown.prefix,
@@ -48,9 +48,9 @@ impl HiddenObjects {
                 DocumentContent::Object(_) | DocumentContent::List(_) => continue,
             };
             if content.may_be_ours() {
-                match name_at(document, prefix) {
+                match read_name(document, prefix) {
                     Some(name) => drop(self.unknown_kind_names.insert(name)),
-                    None => self.anything = true,
+                    None => self.may_be_any_object = true,
                 }
             }
         }
@@ -58,7 +58,7 @@ impl HiddenObjects {
 }
 
 /// Reads the name of an object of unknown kind.
-fn name_at(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> {
+fn read_name(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> {
     let name = prefix.clone().field("metadata").field("name");
     let tree = &document.tree;
     let node = name
@@ -103,7 +103,7 @@ pub(super) fn remove_unreadable(
                     has_name = true;
                 }
             }
-            hidden.anything |= !has_name;
+            hidden.may_be_any_object |= !has_name;
         }
         let broken: BTreeSet<usize> = unreadable_documents(file)
             .filter(|document| is_broken(file, document))

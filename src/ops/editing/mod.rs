@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 pub(super) use entries::{EntryLocation, expiration_date, find_node, find_version, locate_entry};
 pub use selection::EditInputs;
 pub(super) use selection::require_editable;
-pub(crate) use selection::{EditError, EditTarget, edit_targets};
+pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
 
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::base::config::Settings;
@@ -16,7 +16,7 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Revisions, compare};
+use crate::ops::diff::{Revisions, compare_revisions};
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {
@@ -77,12 +77,12 @@ impl EditedFiles {
         consume: impl FnOnce(&Assessment<'_>) -> T,
     ) -> T {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
-        compare(self.revisions(inputs), settings, |comparison| {
+        compare_revisions(self.parse_revisions(inputs), settings, |comparison| {
             consume(&Assessment::new(comparison, policy, ExitPolicy::Edit))
         })
     }
 
-    fn revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
+    fn parse_revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
         let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
             .iter()
             .partition(|input| self.copies.contains_key(&input.file));

@@ -131,7 +131,7 @@ pub(crate) struct EditTarget {
 
 impl EditTarget {
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
-    pub(crate) fn matching(&self, entry: EntryKey<'_>) -> Vec<&str> {
+    pub(crate) fn matching_entries(&self, entry: EntryKey<'_>) -> Vec<&str> {
         let names = self.entries.iter().map(String::as_str);
         if let Some(exact) = names.clone().find(|name| *name == entry.name) {
             return vec![exact];
@@ -147,7 +147,7 @@ impl EditTarget {
 }
 
 /// Lists the selected CloudProfiles in `inputs`, with their entries of the same kind as `entry`.
-pub(crate) fn edit_targets(
+pub(crate) fn list_edit_targets(
     sources: &Sources,
     inputs: &[InputFile],
     entry: EntryKey<'_>,

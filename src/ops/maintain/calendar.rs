@@ -9,7 +9,7 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{Maintenance, UpgradePath};
-use crate::gardener::matching::{Matcher, nth};
+use crate::gardener::matching::{Matcher, count_occurrence};
 use crate::ops::maintain::ProfileForecast;
 use crate::ops::maintain::profile::{
     count_usable_machine_types, forecast_profile, list_machine_types,
@@ -22,7 +22,7 @@ pub(crate) struct VersionCalendar<'v> {
     pub item: &'v DecodedObject<'v>,
     pub profile: ProfileForecast<'v>,
     /// Its versions: Kubernetes first, then image by image, in the order of the profile.
-    pub lives: Vec<VersionTimeline<'v>>,
+    pub timelines: Vec<VersionTimeline<'v>>,
 }
 
 /// The lifecycle of one version.
@@ -36,11 +36,11 @@ pub(crate) struct VersionTimeline<'v> {
     /// When it changes, and to what.
     pub changes: Vec<(Time, CurrentClassification<'v>)>,
     /// Its future expiration date, if that forces updates.
-    pub ends: Option<Time>,
+    pub expiration: Option<Time>,
     /// The targets of those forced updates.
     pub targets: Vec<ForcedUpdateTarget<'v>>,
     /// How it differs from the other revision, after [`compare_calendars`].
-    pub fate: Option<TimelineChange>,
+    pub difference: Option<TimelineChange>,
 }
 
 /// How a version differs between two revisions.
@@ -92,12 +92,12 @@ pub(crate) fn build_calendar<'v>(
         version: *version.version,
         first: version.classification_at(Time::MIN),
         changes: version.transitions(),
-        ends: paths.first().and_then(|path| path.date),
+        expiration: paths.first().and_then(|path| path.date),
         targets: paths
             .into_iter()
-            .map(|path| target(&matcher, &path))
+            .map(|path| convert_upgrade_path(&matcher, &path))
             .collect(),
-        fate: None,
+        difference: None,
     };
     let mut timelines = Vec::new();
     let paths = maintenance.ways_of_kubernetes(now, range.1);
@@ -114,7 +114,7 @@ pub(crate) fn build_calendar<'v>(
     VersionCalendar {
         item: effective.item,
         profile: forecast_profile(effective, &maintenance, now, range, sources),
-        lives: timelines,
+        timelines,
     }
 }
 
@@ -123,16 +123,16 @@ pub(crate) fn compare_calendars<'v>(
     mut old: VersionCalendar<'v>,
     mut new: VersionCalendar<'v>,
 ) -> Option<[VersionCalendar<'v>; 2]> {
-    old.mark(&new, TimelineChange::Removed);
-    new.mark(&old, TimelineChange::Added);
-    let differ = |timeline: &&VersionTimeline<'v>| timeline.fate.is_some();
-    let timelines = old.lives.iter().chain(&new.lives);
+    old.mark_changes(&new, TimelineChange::Removed);
+    new.mark_changes(&old, TimelineChange::Added);
+    let differ = |timeline: &&VersionTimeline<'v>| timeline.difference.is_some();
+    let timelines = old.timelines.iter().chain(&new.timelines);
     let lists: BTreeSet<Option<&str>> = timelines
         .filter(differ)
         .map(|timeline| timeline.image)
         .collect();
-    old.keep(|timeline| lists.contains(&timeline.image));
-    new.keep(|timeline| lists.contains(&timeline.image));
+    old.retain_versions(|timeline| lists.contains(&timeline.image));
+    new.retain_versions(|timeline| lists.contains(&timeline.image));
     (!lists.is_empty()).then_some([old, new])
 }
 
@@ -141,12 +141,16 @@ pub(crate) type TimelineKey<'v> = (Option<&'v str>, &'v str, usize);
 
 impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
-    pub(crate) fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
+    pub(crate) fn keyed_timelines(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut counts = BTreeMap::new();
-        let timelines = self.lives.iter().map(|timeline| {
+        let timelines = self.timelines.iter().map(|timeline| {
             let (image, version) = (timeline.image, timeline.version);
             (
-                (image, version, nth(&mut counts, (image, version))),
+                (
+                    image,
+                    version,
+                    count_occurrence(&mut counts, (image, version)),
+                ),
                 timeline,
             )
         });
@@ -154,11 +158,15 @@ impl<'v> VersionCalendar<'v> {
     }
 
     /// Marks the versions that differ from `other`. Those missing there are marked with `missing`.
-    fn mark(&mut self, other: &Self, missing: TimelineChange) {
-        let others: BTreeMap<_, _> = other.numbered().into_iter().collect();
-        let keys: Vec<_> = self.numbered().into_iter().map(|(key, _)| key).collect();
-        for (timeline, key) in self.lives.iter_mut().zip(keys) {
-            timeline.fate = match others.get(&key) {
+    fn mark_changes(&mut self, other: &Self, missing: TimelineChange) {
+        let others: BTreeMap<_, _> = other.keyed_timelines().into_iter().collect();
+        let keys: Vec<_> = self
+            .keyed_timelines()
+            .into_iter()
+            .map(|(key, _)| key)
+            .collect();
+        for (timeline, key) in self.timelines.iter_mut().zip(keys) {
+            timeline.difference = match others.get(&key) {
                 None => Some(missing),
                 Some(other)
                     if other.first == timeline.first && other.changes == timeline.changes =>
@@ -171,9 +179,9 @@ impl<'v> VersionCalendar<'v> {
     }
 
     /// Keeps only the selected versions.
-    pub(crate) fn keep(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
-        self.lives.retain(kept);
-        let timelines = self.lives.iter();
+    pub(crate) fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
+        self.timelines.retain(kept);
+        let timelines = self.timelines.iter();
         let known: BTreeSet<_> = timelines
             .map(|timeline| (timeline.image, timeline.version))
             .collect();
@@ -183,7 +191,10 @@ impl<'v> VersionCalendar<'v> {
     }
 }
 
-fn target<'v>(matcher: &Matcher<'_, 'v>, path: &UpgradePath<'v>) -> ForcedUpdateTarget<'v> {
+fn convert_upgrade_path<'v>(
+    matcher: &Matcher<'_, 'v>,
+    path: &UpgradePath<'v>,
+) -> ForcedUpdateTarget<'v> {
     let is_for_all = path.machines.len() == count_usable_machine_types(matcher);
     ForcedUpdateTarget {
         version: path.to,

@@ -406,7 +406,7 @@ impl ShootForecast<'_> {
     }
 
     /// The most severe result in any window.
-    pub(crate) fn worst(&self) -> UpdateOutcome {
+    pub(crate) fn worst_outcome(&self) -> UpdateOutcome {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         match self.fails() {
             true => UpdateOutcome::Fails,
@@ -419,7 +419,7 @@ impl ShootForecast<'_> {
 }
 
 impl VersionForecast<'_> {
-    pub(crate) fn moves(&self) -> bool {
+    pub(crate) fn is_updated(&self) -> bool {
         self.after.is_some()
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::nodes::{actions, running_pools};
+use super::nodes::{list_node_actions, running_pools};
 use super::{MaintenanceForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
@@ -52,11 +52,11 @@ impl<'v> MaintenanceForecast<'v> {
                     // Independent windows repeat the updates of earlier dates.
                     if previous
                         .get(position)
-                        .is_some_and(|other| other.becomes == version.becomes && other.moves())
+                        .is_some_and(|other| other.becomes == version.becomes && other.is_updated())
                     {
                         continue;
                     }
-                    for (index, action) in actions(window, version, &pools) {
+                    for (index, action) in list_node_actions(window, version, &pools) {
                         let known = strongest.entry(index).or_insert(action);
                         *known = action.min(*known);
                     }

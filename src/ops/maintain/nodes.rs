@@ -16,7 +16,7 @@ pub(super) fn running_pools<'v>(item: &DecodedObject<'_>, shoot: &Shoot<'v>) -> 
 }
 
 /// Returns the positions of the pools that an update reaches, with its action in each.
-pub(super) fn actions(
+pub(super) fn list_node_actions(
     window: &WindowForecast<'_>,
     version: &VersionForecast<'_>,
     pools: &[PoolState<'_>],
@@ -56,7 +56,7 @@ pub(super) fn explain_node_effects(
     let pools = running_pools(item, shoot);
     for window in &mut forecast.windows {
         for position in 0..window.versions.len() {
-            let actions = actions(window, &window.versions[position], &pools);
+            let actions = list_node_actions(window, &window.versions[position], &pools);
             let version = &mut window.versions[position];
             for action in [NodeAction::Roll, NodeAction::InPlace, NodeAction::None] {
                 let affected = actions.iter().filter(|(_, other)| *other == action);

@@ -57,7 +57,7 @@ pub(super) fn report_shoot<'v>(
         for (pool, named) in simulated.cluster.pools.iter_mut().zip(&cluster.pools) {
             pool.name = named.name;
         }
-        let mut report = reporter.window(&simulated);
+        let mut report = reporter.report_window(&simulated);
         if !window.rejections.is_empty() {
             reject_window(&mut report, &window.rejections, &cluster);
         }
@@ -97,7 +97,7 @@ struct VersionRow<'w, 'v> {
     window: &'w SimulatedWindow<'v>,
     /// The worker pool and its index, or `None` for the control plane.
     pool: Option<(usize, &'w MaintainedPool<'v>)>,
-    what: ShootComponent<'v>,
+    component: ShootComponent<'v>,
     version: &'v str,
     /// The version's index in the profile, if it is listed.
     index: Option<usize>,
@@ -113,18 +113,18 @@ enum ShootComponent<'t> {
 }
 
 impl<'v> WindowReporter<'_, 'v> {
-    fn window(&self, window: &SimulatedWindow<'v>) -> WindowForecast<'v> {
+    fn report_window(&self, window: &SimulatedWindow<'v>) -> WindowForecast<'v> {
         let rows = version_rows(window);
         WindowForecast {
             date: window.date,
             at: window.at,
             fails: window.plan.fails(),
-            versions: rows.iter().map(|row| self.version(row)).collect(),
+            versions: rows.iter().map(|row| self.report_version(row)).collect(),
         }
     }
 
-    fn version(&self, row: &VersionRow<'_, 'v>) -> VersionForecast<'v> {
-        let (image, strategy) = match row.what {
+    fn report_version(&self, row: &VersionRow<'_, 'v>) -> VersionForecast<'v> {
+        let (image, strategy) = match row.component {
             ShootComponent::Kubernetes => (None, None),
             ShootComponent::Image(name, strategy) => (Some(name), strategy.map(Strategy::as_str)),
         };
@@ -139,20 +139,20 @@ impl<'v> WindowReporter<'_, 'v> {
         let cause = row.outcome.ok().and_then(|outcome| outcome.cause());
         let to = row.outcome.ok().and_then(|outcome| outcome.moves());
         let missing_artifact = to.and_then(|to| {
-            self.artifact(row, to.index)?
+            self.find_artifact(row, to.index)?
                 .err()
                 .filter(lookup::MissingArtifact::is_certain)
         });
         VersionForecast {
-            what: match row.what {
+            what: match row.component {
                 ShootComponent::Kubernetes => VersionComponent::Kubernetes,
                 ShootComponent::Image(..) => VersionComponent::Image,
             },
             pool: row.pool.map(|(_, pool)| pool.name),
             image,
             strategy,
-            before: self.side(row, row.version, row.index),
-            after: to.map(|to| self.side(row, to.to, to.index)),
+            before: self.report_details(row, row.version, row.index),
+            after: to.map(|to| self.report_details(row, to.to, to.index)),
             outcome,
             stays,
             cause: cause.cloned(),
@@ -164,7 +164,7 @@ impl<'v> WindowReporter<'_, 'v> {
             fault,
             reason: self.explain_outcome(row, missing_artifact.as_ref()),
             candidates: if self.explain || fault.is_some() {
-                self.candidates(row)
+                self.list_candidates(row)
             } else {
                 Vec::new()
             },
@@ -177,20 +177,20 @@ impl<'v> WindowReporter<'_, 'v> {
         }
     }
 
-    fn side(
+    fn report_details(
         &self,
         row: &VersionRow<'_, 'v>,
         version: &'v str,
         index: Option<usize>,
     ) -> VersionDetails<'v> {
-        let listed = index.and_then(|index| self.listed(row.what, index));
-        let (artifact, no_artifact) = match self.artifact(row, index) {
+        let listed = index.and_then(|index| self.find_version(row.component, index));
+        let (artifact, no_artifact) = match self.find_artifact(row, index) {
             None => (None, None),
             Some(Ok(name)) => (Some(name), None),
             Some(Err(missing)) => (None, Some(artifacts::describe_lookup_failure(&missing.why))),
         };
         let (flavor, tied) = self
-            .flavor(row, index)
+            .select_flavor(row, index)
             .map_or((None, &[][..]), SelectionOutcome::parts);
         let classification = listed.map(|listed| listed.classification_at(row.window.at).as_str());
         VersionDetails {
@@ -204,7 +204,7 @@ impl<'v> WindowReporter<'_, 'v> {
     }
 
     /// The version of a list at a position.
-    fn listed(
+    fn find_version(
         &self,
         component: ShootComponent<'_>,
         index: usize,
@@ -220,33 +220,37 @@ impl<'v> WindowReporter<'_, 'v> {
     }
 
     /// Returns the flavor selected for a pool, if the version has flavors.
-    fn flavor(&self, row: &VersionRow<'_, '_>, index: Option<usize>) -> Option<&SelectionOutcome> {
+    fn select_flavor(
+        &self,
+        row: &VersionRow<'_, '_>,
+        index: Option<usize>,
+    ) -> Option<&SelectionOutcome> {
         let matcher = self.maintenance.matcher();
         let version = matcher.versions().get(index?)?;
         let (_, pool) = row
             .pool
-            .filter(|_| row.what != ShootComponent::Kubernetes)?;
+            .filter(|_| row.component != ShootComponent::Kubernetes)?;
         let machine = self.maintenance.machine(pool.machine_type)?;
         select_pool_flavor(matcher, machine, version, pool.demand)
     }
 
     /// Looks up the image reference for a row's worker pool.
-    fn artifact(
+    fn find_artifact(
         &self,
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<Result<String, lookup::MissingArtifact>> {
         let (pool, _) = row
             .pool
-            .filter(|_| row.what != ShootComponent::Kubernetes)?;
+            .filter(|_| row.component != ShootComponent::Kubernetes)?;
         let worker = self.shoot.workers.get(pool)?;
         find_pool_reference(self.profile, self.shoot, worker, index?)
     }
 
     /// Lists the image's versions, each with the reason that rules out an automatic update.
-    fn candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<UpdateCandidate<'v>> {
+    fn list_candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<UpdateCandidate<'v>> {
         let (ShootComponent::Image(_, Some(strategy)), Some((position, pool)), Ok(steps)) =
-            (row.what, row.pool, &row.window.plan.images)
+            (row.component, row.pool, &row.window.plan.images)
         else {
             return Vec::new();
         };
@@ -257,7 +261,7 @@ impl<'v> WindowReporter<'_, 'v> {
                 None if moves => ("candidate", Vec::new(), "is eligible".to_owned()),
                 None => ("candidate", Vec::new(), "passes every filter".to_owned()),
                 Some(removed) => {
-                    let message = in_pool(row).describe_exclusion(
+                    let message = pool_context(row).describe_exclusion(
                         removed,
                         row.index == Some(index),
                         strategy,
@@ -300,7 +304,10 @@ impl<'v> WindowReporter<'_, 'v> {
             Outcome::Stays(NoUpdateReason::Nothing) => String::new(),
             Outcome::Stays(NoUpdateReason::NotAsked) => "automatic updates are off".to_owned(),
             Outcome::Stays(NoUpdateReason::UpToDate) => {
-                format!("no eligible update {}", describe_update_range(row.what))
+                format!(
+                    "no eligible update {}",
+                    describe_update_range(row.component)
+                )
             }
             Outcome::Moves(to) if to.cause.forces() => {
                 format!(
@@ -327,10 +334,10 @@ impl<'v> WindowReporter<'_, 'v> {
 
     /// Explains why an update is forced.
     fn explain_cause(&self, row: &VersionRow<'_, '_>, cause: &UpdateCause<'_>) -> String {
-        let since = row
-            .index
-            .and_then(|index| last_transition(self.listed(row.what, index)?, row.window.at));
-        maintenance::describe_cause(cause, since, "the profile", &in_pool(row))
+        let since = row.index.and_then(|index| {
+            last_transition(self.find_version(row.component, index)?, row.window.at)
+        });
+        maintenance::describe_cause(cause, since, "the profile", &pool_context(row))
     }
 
     /// Why this version was chosen.
@@ -361,7 +368,7 @@ impl<'v> WindowReporter<'_, 'v> {
                     UpdateMethod::Forced(_) | UpdateMethod::Capped => ". It is deprecated",
                 });
                 let end = to.index.and_then(|index| {
-                    next_expiration(self.listed(row.what, index)?, row.window.at)
+                    next_expiration(self.find_version(row.component, index)?, row.window.at)
                 });
                 if let Some(end) = end {
                     text.push_str(&format!(" and expires on {}", format_date(end)));
@@ -387,7 +394,7 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
         VersionRow {
             window,
             pool,
-            what,
+            component: what,
             version,
             index,
             outcome,
@@ -400,7 +407,7 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
             rows.push(VersionRow {
                 window,
                 pool: Some((position, pool)),
-                what: ShootComponent::Image(image.name, step.ok().map(|step| step.strategy)),
+                component: ShootComponent::Image(image.name, step.ok().map(|step| step.strategy)),
                 version: image.version,
                 index: step.ok().and_then(|step| step.current),
                 outcome: step.map(|step| &step.outcome).map_err(|fault| *fault),
@@ -454,7 +461,7 @@ fn describe_update_range(component: ShootComponent<'_>) -> &'static str {
     }
 }
 
-fn in_pool<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
+fn pool_context<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
     PoolContext {
         pool: row.pool.map(|(_, pool)| pool),
         kubernetes: row.window.cluster.kubernetes,

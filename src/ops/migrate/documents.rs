@@ -20,9 +20,9 @@ pub struct MigrationInputs<'s> {
 pub(super) struct SplitDocuments {
     pub sources: Sources,
     pub inputs: Vec<InputFile>,
-    of: Vec<DocumentOrigin>,
+    origins: Vec<DocumentOrigin>,
     /// The unit index for each original file and document.
-    places: BTreeMap<(FileId, usize), usize>,
+    units: BTreeMap<(FileId, usize), usize>,
 }
 
 /// A part of an input.
@@ -38,8 +38,8 @@ impl SplitDocuments {
         let mut units = Self {
             sources: sources.clone(),
             inputs: Vec::new(),
-            of: Vec::new(),
-            places: BTreeMap::new(),
+            origins: Vec::new(),
+            units: BTreeMap::new(),
         };
         for (index, input) in inputs.iter().enumerate() {
             let source = sources.get(input.file);
@@ -49,7 +49,7 @@ impl SplitDocuments {
                 Some(_) => None,
             };
             for document in 0..documents.len().max(1) {
-                let unit = units.of.len();
+                let unit = units.origins.len();
                 match &parts {
                     Some(parts) => {
                         let part = document_source(source, parts[document], document);
@@ -58,12 +58,12 @@ impl SplitDocuments {
                     }
                     None if document == 0 => units.inputs.push(*input),
                     None => {
-                        units.places.insert((input.file, document), unit - 1);
+                        units.units.insert((input.file, document), unit - 1);
                         continue;
                     }
                 }
-                units.places.insert((input.file, document), unit);
-                units.of.push(DocumentOrigin {
+                units.units.insert((input.file, document), unit);
+                units.origins.push(DocumentOrigin {
                     input: index,
                     document,
                 });
@@ -74,23 +74,23 @@ impl SplitDocuments {
 
     /// Returns the unit that contains an original document.
     pub(crate) fn find(&self, file: FileId, document: usize) -> Option<usize> {
-        self.places.get(&(file, document)).copied()
+        self.units.get(&(file, document)).copied()
     }
 
     /// The input of a unit.
     pub(crate) fn input(&self, unit: usize) -> usize {
-        self.of[unit].input
+        self.origins[unit].input
     }
 
     /// Returns the index of a unit's first document in its file.
     pub(crate) fn document(&self, unit: usize) -> usize {
-        self.of[unit].document
+        self.origins[unit].document
     }
 
     /// Reassembles the files from their units.
-    pub(crate) fn joined(&self, texts: &[String], inputs: usize) -> Vec<String> {
+    pub(crate) fn join_files(&self, texts: &[String], inputs: usize) -> Vec<String> {
         let mut joined = vec![String::new(); inputs];
-        for (unit, text) in self.of.iter().zip(texts) {
+        for (unit, text) in self.origins.iter().zip(texts) {
             joined[unit.input].push_str(text);
         }
         joined

@@ -27,12 +27,12 @@ impl ChildRequirements {
     ) {
         let architectures = used_architectures(&effective::stored(child));
         self.architectures.extend(architectures);
-        self.accelerates |= accelerates(extension);
+        self.accelerates |= enables_acceleration(extension);
     }
 }
 
 /// Whether a legacy image version enables accelerated networking.
-pub(super) fn accelerates(extension: Option<&ProfileExtension<'_>>) -> bool {
+pub(super) fn enables_acceleration(extension: Option<&ProfileExtension<'_>>) -> bool {
     let part = extension.and_then(|extension| extension.part.as_ref());
     part.iter()
         .flat_map(|part| part.config.images.iter())

@@ -69,7 +69,7 @@ pub(super) fn migrate_image<'t, 'w>(
         };
         for index in &group {
             if let (Some(version), Some(node)) = (versions.get(*index), items.get(*index)) {
-                builder.entry(version, *node);
+                builder.add_entry(version, *node);
             }
         }
         let FlavorBuilder {
@@ -167,7 +167,7 @@ struct FlavorBuilder<'a, 'w, 't> {
 }
 
 impl FlavorBuilder<'_, '_, '_> {
-    fn entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
+    fn add_entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
         let (layout, requirements) = (self.layout, self.requirements);
         let tree = layout.tree;
         if !version.flavors.is_empty() {
@@ -181,7 +181,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 self.declared
                     .push(flavor.capabilities.iter().map(declare).collect());
                 self.flavors.push(FragmentItem {
-                    lead: Some(*item),
+                    comment_source: Some(*item),
                     value: Fragment::Node(*item),
                 });
             }
@@ -193,7 +193,7 @@ impl FlavorBuilder<'_, '_, '_> {
             ArchitectureAt::Nowhere => {
                 for (index, architecture) in requirements.architectures.iter().enumerate() {
                     let lead = (index == 0).then_some(node);
-                    self.flavor(lead, declare_architecture(architecture), references());
+                    self.add_flavor(lead, declare_architecture(architecture), references());
                 }
             }
             ArchitectureAt::Version if version.references.is_empty() => {}
@@ -204,16 +204,16 @@ impl FlavorBuilder<'_, '_, '_> {
                 }
                 let mut declared = declare_architecture(architecture);
                 if requirements.networking && version.accelerated_networking.value != Some(true) {
-                    declared.push(networking(false));
+                    declared.push(declare_networking(false));
                 }
-                self.flavor(Some(node), declared, references());
+                self.add_flavor(Some(node), declared, references());
             }
-            ArchitectureAt::Region => self.regional(version, node),
+            ArchitectureAt::Region => self.add_regional_flavors(version, node),
         }
     }
 
     /// Groups regional references into one flavor per architecture.
-    fn regional(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
+    fn add_regional_flavors(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
         let (tree, layout) = (self.layout.tree, self.layout);
         let regions = tree
             .entries(node)
@@ -246,7 +246,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 false => Fragment::Node(node),
             };
             FragmentItem {
-                lead: Some(node),
+                comment_source: Some(node),
                 value,
             }
         };
@@ -270,7 +270,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 _ => {}
             }
             let lead = (index == 0).then_some(node);
-            self.flavor(lead, declare_architecture(architecture), entries);
+            self.add_flavor(lead, declare_architecture(architecture), entries);
         }
     }
 
@@ -281,7 +281,7 @@ impl FlavorBuilder<'_, '_, '_> {
     }
 
     /// Adds a flavor with the comments of `lead`. The first entry's comments stay in place.
-    fn flavor(
+    fn add_flavor(
         &mut self,
         lead: Option<NodeId>,
         declared: DeclaredCapabilities,
@@ -292,14 +292,14 @@ impl FlavorBuilder<'_, '_, '_> {
         let lead = lead.filter(|_| !self.flavors.is_empty());
         self.declared.push(declared);
         self.flavors.push(FragmentItem {
-            lead,
+            comment_source: lead,
             value: Fragment::Map(moved),
         });
     }
 }
 
 /// Returns the networking capability of an Azure machine type.
-pub(super) fn networking(accelerated: bool) -> (String, Vec<String>) {
+pub(super) fn declare_networking(accelerated: bool) -> (String, Vec<String>) {
     let values: &[&str] = if accelerated {
         &[ACCELERATED, BASIC]
     } else {

@@ -149,11 +149,11 @@ fn merge_in_section(
             for flavor in tree.items(list) {
                 let value = with_value(editor, *flavor, capability, value, section)?;
                 // An earlier run may have copied the flavors of a version that was in use.
-                let json = editor.layout.value(&value);
+                let json = editor.layout.evaluate_fragment(&value);
                 if !flavor_values.contains(&json) {
                     flavor_values.push(json);
                     flavors.push(FragmentItem {
-                        lead: Some(*flavor),
+                        comment_source: Some(*flavor),
                         value,
                     });
                 }
@@ -172,7 +172,7 @@ fn merge_in_section(
         }
         let mut set = |name, value: Fragment| {
             let current = tree.get(node, name).map(|entry| tree.to_json(entry.value));
-            match current == Some(editor.layout.value(&value)) {
+            match current == Some(editor.layout.evaluate_fragment(&value)) {
                 true => Some(()),
                 false => editor.set(&path, node, name, value, ("", false)),
             }
@@ -269,7 +269,9 @@ fn remove_merged_versions(images: &mut Json, merges: &[VersionMerge]) {
                 return true;
             };
             !merges.iter().any(|merge| {
-                !merge.keeps_variants() && version != merge.version && merge.has(image, version)
+                !merge.keeps_variants()
+                    && version != merge.version
+                    && merge.contains(image, version)
             })
         });
     }

@@ -69,7 +69,7 @@ pub fn plan_migration(
 ) -> Result<MigrationPlan, MigrationErrorMessage> {
     let units = SplitDocuments::new(texts.sources, texts.inputs);
     let mut run = MigrationRun {
-        texts: MigrationInputs {
+        documents: MigrationInputs {
             sources: &units.sources,
             inputs: &units.inputs,
             context: texts.context,
@@ -93,7 +93,7 @@ pub fn plan_migration(
         },
     };
     let known = run
-        .parents_of_children(texts)
+        .resolve_parents(texts)
         .map_err(|failure| failure.to_string())?;
     for input in 0..units.inputs.len() {
         run.migrate_document(input, None);
@@ -106,7 +106,7 @@ pub fn plan_migration(
     run.verify_context_children();
     run.revert_failed_files();
     let mut plan = run.plan;
-    plan.texts = units.joined(&plan.texts, texts.inputs.len());
+    plan.texts = units.join_files(&plan.texts, texts.inputs.len());
     for profile in &mut plan.profiles {
         profile.document += units.document(profile.input);
         profile.input = units.input(profile.input);
@@ -160,7 +160,7 @@ struct ContextChild {
 
 /// The state of a migration. Here, each input is one document from [`SplitDocuments`].
 struct MigrationRun<'s> {
-    texts: MigrationInputs<'s>,
+    documents: MigrationInputs<'s>,
     units: &'s SplitDocuments,
     request: MigrationRequest<'s>,
     settings: &'s Settings,
@@ -179,14 +179,14 @@ impl MigrationRun<'_> {
     fn verify(&self, verification: &VerificationRequest<'_>) -> Option<MigrationVerification> {
         verify_migration(
             verification,
-            self.texts.sources.deployment().apply_mode,
+            self.documents.sources.deployment().apply_mode,
             self.settings,
         )
     }
 
     /// Returns the original and the current revision of a document.
     fn revisions(&self, input: usize) -> [FileRevision<'_>; 2] {
-        let original = FileRevision::original(self.texts.source(input));
+        let original = FileRevision::original(self.documents.source(input));
         [original, original.with_text(&self.plan.texts[input])]
     }
 
@@ -202,7 +202,7 @@ impl MigrationRun<'_> {
                 continue;
             }
             let merges = self.version_merges(parent);
-            let source = self.texts.sources.get(child.file);
+            let source = self.documents.sources.get(child.file);
             let own = FileRevision::original(source);
             let verification = VerificationRequest {
                 before: own,
@@ -217,7 +217,7 @@ impl MigrationRun<'_> {
             let is_merged = |difference: &ArtifactDifference| {
                 merges
                     .iter()
-                    .any(|merge| merge.has(&difference.image, &difference.version))
+                    .any(|merge| merge.contains(&difference.image, &difference.version))
             };
             let changes = self.verify(&verification).is_some_and(|proof| {
                 let mut items = proof.differences.iter();
@@ -248,7 +248,7 @@ impl MigrationRun<'_> {
             }
             for (unit, text) in self.plan.texts.iter_mut().enumerate() {
                 if rejected.contains(&self.units.input(unit)) {
-                    self.texts.source(unit).text().clone_into(text);
+                    self.documents.source(unit).text().clone_into(text);
                 }
             }
             let is_reverted = |unit: usize| rejected.contains(&self.units.input(unit));
@@ -257,7 +257,7 @@ impl MigrationRun<'_> {
                 .retain(|profile| !is_reverted(profile.input));
             let orphans = self.plan.profiles.iter().filter_map(|profile| {
                 let parent = self
-                    .texts
+                    .documents
                     .source(profile.parent_input.filter(|unit| is_reverted(*unit))?);
                 let parent = parent.name();
                 let reason = format!(
@@ -275,7 +275,7 @@ impl MigrationRun<'_> {
     }
 
     /// Resolves the parent of each NamespacedCloudProfile and records the child's requirements.
-    fn parents_of_children(
+    fn resolve_parents(
         &mut self,
         whole: MigrationInputs<'_>,
     ) -> Result<ParentIndex, MigrationFailure> {
@@ -357,7 +357,7 @@ impl MigrationRun<'_> {
     }
 
     /// Returns a profile's additional capabilities. A child uses its parent's.
-    fn selected(
+    fn selected_capabilities(
         &self,
         unit: usize,
         item: &DecodedObject<'_>,
@@ -384,10 +384,10 @@ impl MigrationRun<'_> {
 
     /// Returns all other original documents, which may use a merged version.
     fn other_documents(&self, own: usize) -> Vec<FileRevision<'_>> {
-        let others = (0..self.texts.inputs.len()).filter(|unit| *unit != own);
-        let others = others.map(|unit| self.texts.source(unit));
-        let context = self.texts.context.iter();
-        let context = context.map(|input| self.texts.sources.get(input.file));
+        let others = (0..self.documents.inputs.len()).filter(|unit| *unit != own);
+        let others = others.map(|unit| self.documents.source(unit));
+        let context = self.documents.context.iter();
+        let context = context.map(|input| self.documents.sources.get(input.file));
         others.chain(context).map(FileRevision::original).collect()
     }
 
@@ -484,7 +484,7 @@ impl MigrationRun<'_> {
     ) -> Option<[FileRevision<'_>; 2]> {
         match origin.input {
             Some(input) => (input != own).then(|| self.revisions(input)),
-            None => Some([FileRevision::original(self.texts.sources.get(origin.file)); 2]),
+            None => Some([FileRevision::original(self.documents.sources.get(origin.file)); 2]),
         }
     }
 
@@ -498,7 +498,7 @@ impl MigrationRun<'_> {
         let origin = migrated_parent.map(|parent| parent.origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
         let [own, FileRevision { text: current, .. }] = self.revisions(input);
-        let selected = self.selected(input, item, migrated_parent);
+        let selected = self.selected_capabilities(input, item, migrated_parent);
         if migrated_parent.is_none() {
             require_applicable(selected, item)?;
         }
@@ -600,14 +600,15 @@ impl MigrationRun<'_> {
         if self.request.force || !is_legacy {
             return Ok(());
         }
-        let own = std::slice::from_ref(&self.texts.inputs[input]);
+        let own = std::slice::from_ref(&self.documents.inputs[input]);
         let around = match parent.map(|parent| (parent.input, parent.file)) {
-            Some((Some(unit), _)) if unit != input => vec![self.texts.inputs[unit]],
+            Some((Some(unit), _)) if unit != input => vec![self.documents.inputs[unit]],
             Some((None, file)) => vec![InputFile { file, fault: None }],
             _ => Vec::new(),
         };
-        let outcome = lint_with_context(self.texts.sources, own, &around, &[], self.settings);
-        let errors = outcome.errors_of(self.texts.inputs[input].file, item.document.index);
+        let outcome = lint_with_context(self.documents.sources, own, &around, &[], self.settings);
+        let errors =
+            outcome.errors_in_document(self.documents.inputs[input].file, item.document.index);
         if errors.is_empty() {
             return Ok(());
         }

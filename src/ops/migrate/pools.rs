@@ -11,7 +11,7 @@ use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::config::{Preview, Settings};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::{FileId, Sources};
-use crate::gardener::matching::nth;
+use crate::gardener::matching::count_occurrence;
 use crate::ops::maintain::find_pool_artifact;
 
 /// The result of comparing all worker pools.
@@ -197,7 +197,7 @@ fn resolve_shoots<'f>(
 
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
     for item in &landscape.items {
-        let position = nth(&mut positions, item.file) - 1;
+        let position = count_occurrence(&mut positions, item.file) - 1;
         let Some((index, _)) = referred.of(item) else {
             continue;
         };

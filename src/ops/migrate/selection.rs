@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
-use super::family::{ChildRequirements, accelerates};
+use super::family::{ChildRequirements, enables_acceleration};
 use super::suggest::{
     CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge, is_built_in,
     suggest_capabilities,
@@ -104,7 +104,7 @@ pub(super) fn select_capabilities(
                 extension: extension.as_ref(),
                 capabilities: request.axes,
                 assignments: request.given,
-                accelerates: accelerates(extension.as_ref()) || needed,
+                accelerates: enables_acceleration(extension.as_ref()) || needed,
             });
             for suggestion in &mut suggestions {
                 suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
@@ -195,7 +195,7 @@ pub(super) fn record_users<'a>(
             .flat_map(|suggestion| &mut suggestion.united)
         {
             let is_merged =
-                |image: &str, name: &str| name != merge.version && merge.has(image, name);
+                |image: &str, name: &str| name != merge.version && merge.contains(image, name);
             let entries = profile.entries.iter().filter(|entry| {
                 let key = entry.key;
                 key.what == EntryKind::ImageVersion && is_merged(key.image, key.name)

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use serde_json::{Value as Json, json};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
-use super::family::{MigratedParent, MigrationRole, accelerates, used_architectures};
+use super::family::{MigratedParent, MigrationRole, enables_acceleration, used_architectures};
 use super::images::{
     self, DeclaredCapabilities, FlavorRequirements, LegacyEntryAction, MigratedImage,
 };
@@ -17,7 +17,8 @@ use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile, Machi
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
 use crate::edit::{
-    Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list, lost_comments,
+    Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list,
+    find_dropped_comments,
 };
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
 use crate::gardener::effective;
@@ -93,7 +94,7 @@ impl<'a> ProfileMigrator<'a> {
             }
         };
         let networking = if is_legacy {
-            accelerates(extension)
+            enables_acceleration(extension)
                 || provider.accelerates.is_some()
                     && requirements.is_some_and(|requirements| requirements.accelerates)
         } else {
@@ -136,7 +137,7 @@ impl<'a> ProfileMigrator<'a> {
         })
     }
 
-    fn version_in<'p>(
+    fn find_version<'p>(
         &self,
         profile: &'p CloudProfile<'a>,
         image: &str,
@@ -193,12 +194,12 @@ impl<'a> ProfileMigrator<'a> {
             .lost
             .extend(describe_lost_comments(self.item.text, &text));
         migrated.text = Some(text);
-        migrated.optional = self.optional(&migrated);
+        migrated.optional = self.describe_optional_fields(&migrated);
         Some(migrated)
     }
 
     /// Describes the fields that the API server or the provider's webhook would default.
-    fn optional(&self, migrated: &MigrationChanges) -> Vec<String> {
+    fn describe_optional_fields(&self, migrated: &MigrationChanges) -> Vec<String> {
         let mut optional = Vec::new();
         if migrated.image_versions > 0 && self.provider.derive.is_some() {
             optional.push(format!(
@@ -239,7 +240,7 @@ impl<'a> ProfileMigrator<'a> {
                 .vocabulary
                 .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
             if self.networking {
-                migrated.vocabulary.push(images::networking(true));
+                migrated.vocabulary.push(images::declare_networking(true));
             }
         }
         let new = self
@@ -255,11 +256,11 @@ impl<'a> ProfileMigrator<'a> {
         let known = tree.get(spec, "machineCapabilities");
         let known = known.map_or(&[][..], |list| tree.items(list.value));
         let kept = known.iter().map(|node| FragmentItem {
-            lead: Some(*node),
+            comment_source: Some(*node),
             value: Fragment::Node(*node),
         });
         let definition = |(name, values): &(String, Vec<String>)| FragmentItem {
-            lead: None,
+            comment_source: None,
             value: Fragment::Map(vec![
                 FragmentEntry::New("name", Fragment::Flow(json!(name))),
                 FragmentEntry::New("values", Fragment::Flow(json!(values))),
@@ -327,7 +328,7 @@ impl<'a> ProfileMigrator<'a> {
                     LegacyEntryAction::Remove => editor.remove_item(versions, *item)?,
                     LegacyEntryAction::Replace(fragment) => {
                         migrated.provider_entries += 1;
-                        values.push(editor.layout.value(fragment));
+                        values.push(editor.layout.evaluate_fragment(fragment));
                         editor.replace_item(*item, fragment);
                     }
                 }
@@ -342,7 +343,7 @@ impl<'a> ProfileMigrator<'a> {
     fn flavor_requirements(&self, image: &str, version: &str) -> FlavorRequirements<'_> {
         let has_no_architecture_field =
             self.provider.fields.architecture == ArchitectureAt::Nowhere;
-        let available = |name: &&str| match self.version_in(&self.defaulted, image, version) {
+        let available = |name: &&str| match self.find_version(&self.defaulted, image, version) {
             Some(listed) if self.is_legacy || self.is_bare(image, version) => listed
                 .architectures
                 .iter()
@@ -350,7 +351,7 @@ impl<'a> ProfileMigrator<'a> {
             // In the capability format, an entry without an architecture means amd64.
             Some(_) if has_no_architecture_field => {
                 match self
-                    .version_in(self.profile_spec, image, version)
+                    .find_version(self.profile_spec, image, version)
                     .map(|listed| &listed.capability_flavors)
                     .filter(|flavors| !flavors.is_empty())
                 {
@@ -382,7 +383,7 @@ impl<'a> ProfileMigrator<'a> {
     fn is_bare(&self, image: &str, version: &str) -> bool {
         self.parent.is_some()
             && self
-                .version_in(self.profile_spec, image, version)
+                .find_version(self.profile_spec, image, version)
                 .is_some_and(|version| version.capability_flavors.is_empty())
     }
 
@@ -428,7 +429,7 @@ impl<'a> ProfileMigrator<'a> {
                     }
                     let flavors = flavors.iter();
                     let value = block_list(
-                        flavors.map(|flavor| capabilities(editor.layout, *node, flavor)),
+                        flavors.map(|flavor| build_capability_map(editor.layout, *node, flavor)),
                     );
                     let beside = ("architectures", self.includes_step(MigrationStep::Finish));
                     editor.set(&path, *node, "capabilityFlavors", value, beside)?;
@@ -491,7 +492,7 @@ impl<'a> ProfileMigrator<'a> {
             let was_legacy = self.parent.map(|parent| parent.origin.is_legacy);
             let is_first = was_legacy.unwrap_or(self.is_legacy && !shared);
             if self.networking && is_first {
-                declared.push(images::networking(accelerated(*machine.name)));
+                declared.push(images::declare_networking(accelerated(*machine.name)));
             }
             for capability_spec in &explicit {
                 let current = declared_values(&machine.capabilities, &capability_spec.name).len();
@@ -504,7 +505,7 @@ impl<'a> ProfileMigrator<'a> {
             }
             let finishes = self.includes_step(MigrationStep::Finish);
             if machine.capabilities.is_empty() && !declared.is_empty() {
-                let value = capabilities(editor.layout, *node, &declared);
+                let value = build_capability_map(editor.layout, *node, &declared);
                 let beside = (ARCHITECTURE, finishes);
                 editor.set(&path, *node, "capabilities", value, beside)?;
                 migrated.machine_types += 1;
@@ -537,11 +538,14 @@ impl<'a> ProfileMigrator<'a> {
 /// Describes the comments that an edit dropped.
 pub(super) fn describe_lost_comments(old: &str, new: &str) -> Vec<String> {
     let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
-    lost_comments(old, new).into_iter().map(sentence).collect()
+    find_dropped_comments(old, new)
+        .into_iter()
+        .map(sentence)
+        .collect()
 }
 
 /// Builds a capability map in the style of `node`.
-fn capabilities(
+fn build_capability_map(
     layout: SourceLayout<'_>,
     node: NodeId,
     declared: &DeclaredCapabilities,

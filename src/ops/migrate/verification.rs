@@ -210,7 +210,7 @@ fn exceeds_apply_limit(finding: &Finding) -> bool {
 }
 
 /// Collects the findings about the design of `machineCapabilities`, and about the apply mode.
-fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
+fn collect_advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
     let findings = outcome.findings.iter().filter(|finding| {
         let is_about_design = matches!(finding.origin, Origin::Design | Origin::Selection)
             && finding
@@ -268,7 +268,7 @@ pub(super) fn verify_migration(
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));
     let describe_errors = |outcome: &LintOutcome| {
-        let errors = outcome.errors_of(revisions.after.file, document);
+        let errors = outcome.errors_in_document(revisions.after.file, document);
         let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
         errors.map(Finding::field_and_message).collect()
     };
@@ -278,7 +278,7 @@ pub(super) fn verify_migration(
         differences: Vec::new(),
         update: describe_errors(&update),
         create: describe_errors(&create),
-        advice: advice(&update, document),
+        advice: collect_advice(&update, document),
         size: (old_item.size(), new_item.size()),
     };
     compare_artifacts((old_profile, new_profile), verification.united, &mut result)?;
@@ -302,7 +302,7 @@ fn resolve_artifacts<'t>(
             version,
             region,
             machine.machine_type,
-            architecture(machine),
+            defaulted_architecture(machine),
         ) else {
             continue;
         };
@@ -325,7 +325,7 @@ fn resolve_artifacts<'t>(
 }
 
 /// The architecture of a machine type, after defaulting.
-fn architecture<'t>(machine: &IndexedMachineType<'_, 't>) -> &'t str {
+fn defaulted_architecture<'t>(machine: &IndexedMachineType<'_, 't>) -> &'t str {
     machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
 }
 
@@ -338,7 +338,7 @@ fn follow_merges<'u>(
     let mut name = version;
     let mut was_merged = false;
     for _ in 0..=merger.len() {
-        let mut merges = merger.iter().filter(|group| group.has(image, name));
+        let mut merges = merger.iter().filter(|group| group.contains(image, name));
         was_merged |= merges.clone().next().is_some();
         if let Some(index) = places.get(&(image, name)) {
             return Some((*index, was_merged));
@@ -412,7 +412,7 @@ fn compare_artifacts(
     for merge in merges.iter().filter(|merge| merge.keeps_variants()) {
         let (index, _) = follow_merges((&merge.image, &merge.version), merges, &places)?;
         let variants = successors.iter().map(|(_, name, ..)| *name);
-        let variants = variants.filter(|(image, version)| merge.has(image, version));
+        let variants = variants.filter(|(image, version)| merge.contains(image, version));
         members.entry(index).or_default().extend(variants);
     }
     let accelerated = accelerated_machine_types(before);
@@ -422,7 +422,7 @@ fn compare_artifacts(
         // Equivalent machine types share their result.
         let mut results: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
         for (old_machine, new_machine) in old.machines().iter().zip(new.machines()) {
-            let architectures = [old_machine, new_machine].map(architecture);
+            let architectures = [old_machine, new_machine].map(defaulted_architecture);
             let rows = (
                 old_catalog.machine_row(old_machine.machine_type, architectures[0]),
                 new_catalog.machine_row(new_machine.machine_type, architectures[1]),

@@ -25,7 +25,7 @@ use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolS
 use crate::ops::maintain::{DocumentLocation, find_pool_reference, select_pool_flavor};
 
 pub(crate) use fallback::FlavorFallback;
-pub(crate) use shoots::resolve_one;
+pub(crate) use shoots::resolve_single_shoot;
 pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
 pub use write::WriteDefaultsError;
 
@@ -82,14 +82,17 @@ struct AppliedDefaults(BTreeMap<(Option<usize>, String), DefaultSource>);
 
 impl AppliedDefaults {
     fn new(filled: &[DefaultedField<'_>]) -> Self {
-        let rules = filled
-            .iter()
-            .map(|default| ((default.worker, path(default)), default.rule));
+        let rules = filled.iter().map(|default| {
+            (
+                (default.worker, format_relative_path(default)),
+                default.rule,
+            )
+        });
         Self(rules.collect())
     }
 
     /// Attaches the defaulting rule to a value. `field` is relative to the pool, or to `spec`.
-    fn of<'v>(&self, pool: Option<usize>, field: &str, value: &'v str) -> ResolvedValue<'v> {
+    fn annotate<'v>(&self, pool: Option<usize>, field: &str, value: &'v str) -> ResolvedValue<'v> {
         let rule = self.0.get(&(pool, field.to_owned())).copied();
         ResolvedValue { value, rule }
     }
@@ -225,7 +228,7 @@ impl ShootRejection {
 
 impl<'v> ResolvedPool<'v> {
     /// Resolves all pools of a defaulted Shoot.
-    fn all(
+    fn resolve_all(
         stored: &Shoot<'v>,
         profile: &PreparedProfile<'v>,
         admitted: &AdmittedShoot<'_>,
@@ -245,11 +248,11 @@ impl<'v> ResolvedPool<'v> {
                 let requirements = WorkerRequirements::of(worker, *stored.provider.provider_type);
                 select_pool_flavor(catalog.matcher, machine, version, requirements)
             });
-            let pool_value = |field, value| rules.of(Some(position), field, value);
+            let pool_value = |field, value| rules.annotate(Some(position), field, value);
             Self {
                 name: *worker.name,
                 kubernetes: own.map_or_else(
-                    || rules.of(None, KUBERNETES, *stored.kubernetes_version),
+                    || rules.annotate(None, KUBERNETES, *stored.kubernetes_version),
                     |own| pool_value(KUBERNETES, *own),
                 ),
                 own_kubernetes: own.is_some(),
@@ -298,7 +301,7 @@ impl<'v> ResolvedShoot<'v> {
 }
 
 /// The path of a defaulted field, relative to its pool or to `spec`.
-fn path(filled: &DefaultedField<'_>) -> String {
+fn format_relative_path(filled: &DefaultedField<'_>) -> String {
     let skipped = if filled.worker.is_some() { 4 } else { 1 };
     let name = |step: &AnnotationStep| match step {
         AnnotationStep::Key(name) => name.clone(),

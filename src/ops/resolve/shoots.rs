@@ -11,7 +11,7 @@ use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::listed;
+use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
@@ -144,7 +144,7 @@ pub fn resolve_snapshot<T>(
 
 /// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission
 /// errors.
-pub(crate) fn resolve_one<'v, T>(
+pub(crate) fn resolve_single_shoot<'v, T>(
     item: &'v DecodedObject<'v>,
     effective: &'v EffectiveProfile<'v>,
     sources: &'v Sources,
@@ -189,7 +189,7 @@ fn resolve_shoot<'v>(
     let meta = &item.object.meta;
     let filled = list_defaulted_fields(shoot, &stored, &profile.offer);
     let rules = AppliedDefaults::new(&filled);
-    let mut pools = ResolvedPool::all(&stored, profile, &validated, &rejections, &rules);
+    let mut pools = ResolvedPool::resolve_all(&stored, profile, &validated, &rejections, &rules);
     let mut admitted = AdmissionResult::for_shoot(&pools, &validated, &rejections);
     if !is_readable(SHOOT_RELEVANT_FIELDS) {
         let unread = AdmissionResult::Unknown(UnknownAdmission::Unread);
@@ -215,11 +215,11 @@ fn resolve_shoot<'v>(
         profile_place: place(profile.usable.item),
         now: settings.now,
         region: *shoot.region,
-        kubernetes: rules.of(None, KUBERNETES, *stored.kubernetes_version),
+        kubernetes: rules.annotate(None, KUBERNETES, *stored.kubernetes_version),
         admitted,
         fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),
         pools,
-        by_pool: by_pool(&rejections),
+        by_pool: group_by_pool(&rejections),
         filled,
         refusals: rejections,
     }
@@ -236,7 +236,7 @@ fn mark_unknown(resolved: &mut ResolvedShoot<'_>, reason: UnknownAdmission) {
 }
 
 /// Groups the indices of admission errors by worker pool.
-fn by_pool(rejections: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
+fn group_by_pool(rejections: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
     let mut by_pool: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, rejection) in rejections.iter().enumerate() {
         by_pool.entry(rejection.pool).or_default().push(index);
@@ -262,7 +262,7 @@ fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId, Vec<ShootRe
     };
     let mut by_object: BTreeMap<_, Vec<ShootRejection>> = BTreeMap::new();
     for finding in findings.iter().filter(is_rejection) {
-        let prefix = listed(&finding.field);
+        let prefix = list_item_path(&finding.field);
         let rejection = ShootRejection::new(finding, &prefix);
         by_object
             .entry((finding.place.file, finding.subject.document, prefix))

@@ -96,7 +96,7 @@ fn format_shoot_name(pool: &AffectedPool<'_>) -> String {
 }
 
 /// Returns the Shoots on lower versions that can no longer be upgraded once `entry` is removed.
-pub(super) fn lost_upgrade_paths(
+pub(super) fn find_lost_upgrade_paths(
     profile: &ProfileUses<'_>,
     spec: &CloudProfile<'_>,
     entry: EntryKey<'_>,

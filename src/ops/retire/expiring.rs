@@ -1,6 +1,6 @@
 //! Sets an expiration date without computing a full retirement plan.
 
-use super::{deprecation, spec_of};
+use super::{cloud_profile_spec, deprecation};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::uses::EntryKey;
 use crate::base::config::Settings;
@@ -30,7 +30,7 @@ pub fn with_expiration_date(
     (sources, files): (&Sources, &[ParsedFile<'_>]),
     settings: &Settings,
 ) -> Option<String> {
-    let spec = spec_of(item).filter(|_| item.is_decoded())?;
+    let spec = cloud_profile_spec(item).filter(|_| item.is_decoded())?;
     let (version, now) = (find_version(spec, entry)?, settings.now);
     if expiration_date(version).is_some()
         || version.classification_at(now) == Classification::Expired

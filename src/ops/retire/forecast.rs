@@ -35,7 +35,8 @@ impl<'f> ShootOutlook<'f> {
         };
         for (index, window) in shoot.windows.iter().enumerate() {
             let mut versions = window.versions.iter().filter(|version| is_retired(version));
-            let Some(first) = versions.find(|version| version.moves() || version.fails()) else {
+            let Some(first) = versions.find(|version| version.is_updated() || version.fails())
+            else {
                 continue;
             };
             // If the target has expired too, the following windows update the Shoot again.

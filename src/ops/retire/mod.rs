@@ -255,7 +255,7 @@ pub fn retire<T>(
 }
 
 /// The spec of a CloudProfile.
-fn spec_of<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudProfile<'t>> {
+fn cloud_profile_spec<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudProfile<'t>> {
     match &item.body {
         ObjectSpec::CloudProfile(profile) => Some(profile),
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,

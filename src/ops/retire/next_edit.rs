@@ -10,7 +10,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{introduced_errors, lint_as_update};
-use crate::edit::lost_comments;
+use crate::edit::find_dropped_comments;
 use crate::ops::editing::{EditedFiles, expiration_date, find_version};
 
 /// See the fields of [`super::Retirement`].
@@ -124,21 +124,23 @@ impl NextEdit {
         let texts: Vec<_> = texts.collect();
         self.lost_comments = texts
             .iter()
-            .flat_map(|(file, new)| lost_comments(sources.get(*file).text(), new))
+            .flat_map(|(file, new)| find_dropped_comments(sources.get(*file).text(), new))
             .collect();
         let edited = EditedFiles::new(sources, texts);
         let is_edited = |file: FileId| edited.copies.contains_key(&file);
         let is_relevant = |file: FileId| file == profile.file || is_edited(file);
         let old: Vec<_> = files.iter().filter(|file| is_relevant(file.file)).collect();
         let before = lint_as_update(sources, files, &old, is_relevant, settings);
-        self.existing_errors = before.errors_of(profile.file, profile.document.index).len();
+        self.existing_errors = before
+            .errors_in_document(profile.file, profile.document.index)
+            .len();
         if edited.copies.is_empty() {
             return edited;
         }
         if self
             .documents
             .iter()
-            .any(|(file, document)| !before.errors_of(*file, *document).is_empty())
+            .any(|(file, document)| !before.errors_in_document(*file, *document).is_empty())
         {
             let new = edited.parse();
             let after = lint_as_update(
@@ -149,9 +151,9 @@ impl NextEdit {
                 settings,
             );
             for (file, document) in &self.documents {
-                let errors = after.errors_of(edited.copies[file].file, *document);
+                let errors = after.errors_in_document(edited.copies[file].file, *document);
                 self.remaining_errors += errors.len()
-                    - introduced_errors(&before.errors_of(*file, *document), errors).len();
+                    - introduced_errors(&before.errors_in_document(*file, *document), errors).len();
             }
         }
         let rejections = edited.describe_errors(&edited.new_errors(files, settings));

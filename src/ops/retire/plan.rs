@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::effects::lost_upgrade_paths;
+use super::effects::find_lost_upgrade_paths;
 use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
 use super::usage::EntryUsage;
 use super::{
     EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot, RetirementState,
-    deprecation, spec_of,
+    cloud_profile_spec, deprecation,
 };
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
@@ -46,7 +46,7 @@ pub(crate) fn plan_retirement<T>(
     let profile = select_profile(&uses.profiles, request, inputs)?;
     require_unambiguous(profile, &snapshot, inputs)?;
     let item = profile.item;
-    let spec = spec_of(item).ok_or_else(|| EditError::undecodable(item))?;
+    let spec = cloud_profile_spec(item).ok_or_else(|| EditError::undecodable(item))?;
     let usage = EntryUsage::new(&snapshot, profile, entry);
     let mut edit = NextEdit::new(item, spec, &usage, request, allow_removal, settings);
     let edited = edit.validate(item, sources, &files, settings);
@@ -55,7 +55,7 @@ pub(crate) fn plan_retirement<T>(
     let is_removable = edit.state == RetirementState::Removable;
     let mut details = RetirementDetails {
         lost_upgrade_paths: match is_removable {
-            true => lost_upgrade_paths(profile, spec, entry, now),
+            true => find_lost_upgrade_paths(profile, spec, entry, now),
             false => Vec::new(),
         },
         profile_shoots: profile.shoots.len(),
@@ -80,14 +80,18 @@ pub(crate) fn plan_retirement<T>(
     let old_profiles = PreparedProfile::all(&old_matchers, now);
     let new_profiles = PreparedProfile::all(&new_matchers, now);
     let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
-    let (shoots, skipped) = affected_shoots(&usage, old_items, |index| {
-        let old = profile_of(&old_items[index], snapshot.referred(), &old_profiles);
+    let (shoots, skipped) = split_affected_shoots(&usage, old_items, |index| {
+        let old = find_readable_profile(&old_items[index], snapshot.referred(), &old_profiles);
         let item = new_items.get(index)?;
-        old.zip(profile_of(item, new_snapshot.referred(), &new_profiles))
+        old.zip(find_readable_profile(
+            item,
+            new_snapshot.referred(),
+            &new_profiles,
+        ))
     });
     let index = old_items.iter().position(|old| old.is_same_object(item));
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
-    let others = other_versions(spec, entry, now);
+    let others = list_other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let (file, span) = (item.file, deprecation::name_span(spec, entry));
     let retirement = Retirement {
@@ -118,7 +122,7 @@ pub(crate) fn plan_retirement<T>(
         may_be_used: usage.may_be_used,
         hides_objects: snapshot.input.hides_users(),
         is_highest: classification.is_some_and(|current| current == Classification::Supported)
-            && is_above(entry.name, &others),
+            && is_highest_version(entry.name, &others),
         are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
         others,
         stuck: effective.map_or_else(Vec::new, |effective| {
@@ -141,7 +145,7 @@ pub(crate) fn plan_retirement<T>(
 
 /// Splits the entry's Shoots by whether their maintenance can be simulated. `profiles` returns a
 /// Shoot's profile before and after the edit.
-fn affected_shoots<'a>(
+fn split_affected_shoots<'a>(
     usage: &EntryUsage<'a>,
     items: &'a [DecodedObject<'a>],
     profiles: impl Fn(usize) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
@@ -177,7 +181,7 @@ fn missing_upgrade_paths<'a>(
 }
 
 /// Returns a Shoot's profile, if all fields that affect its versions are readable.
-fn profile_of<'p, 'v>(
+fn find_readable_profile<'p, 'v>(
     shoot: &DecodedObject<'v>,
     profiles: &ShootProfiles<'v>,
     prepared: &'p BTreeMap<usize, PreparedProfile<'v>>,
@@ -189,13 +193,17 @@ fn profile_of<'p, 'v>(
 }
 
 /// Whether a version is higher than all others.
-fn is_above(name: &str, others: &[&str]) -> bool {
+fn is_highest_version(name: &str, others: &[&str]) -> bool {
     let version = Version::parse(name);
     version.is_some() && others.iter().all(|other| Version::parse(other) < version)
 }
 
 /// Returns the other supported versions, as targets for a manual upgrade.
-fn other_versions<'t>(spec: &CloudProfile<'t>, entry: EntryKey<'_>, now: Time) -> Vec<&'t str> {
+fn list_other_versions<'t>(
+    spec: &CloudProfile<'t>,
+    entry: EntryKey<'_>,
+    now: Time,
+) -> Vec<&'t str> {
     sibling_versions(spec, entry)
         .filter(|version| *version.version != entry.name)
         .filter(|version| {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{EditInputs, RetireRequest, spec_of};
+use super::{EditInputs, RetireRequest, cloud_profile_spec};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -44,7 +44,8 @@ pub(super) fn select_profile<'u, 'a>(
         profiles
             .iter()
             .filter(|candidate| {
-                spec_of(candidate.item).is_some() && inputs.is_primary(candidate.item.file)
+                cloud_profile_spec(candidate.item).is_some()
+                    && inputs.is_primary(candidate.item.file)
             })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
@@ -72,7 +73,8 @@ pub(super) fn select_profile<'u, 'a>(
             let children: Vec<String> = profiles
                 .iter()
                 .filter(|candidate| {
-                    spec_of(candidate.item).is_none() && candidate.listed(entry).is_some()
+                    cloud_profile_spec(candidate.item).is_none()
+                        && candidate.listed(entry).is_some()
                 })
                 .map(|candidate| messages::describe_object(candidate.item))
                 .collect();

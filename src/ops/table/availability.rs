@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{Region, Zone};
-use crate::gardener::matching::{Matcher, nth};
+use crate::gardener::matching::{Matcher, count_occurrence};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
@@ -21,22 +21,22 @@ struct ZoneAvailability<'p, 't> {
     unavailable: BTreeSet<&'t str>,
 }
 
-pub(super) fn machine_types<'t>(
+pub(super) fn build_machine_type_table<'t>(
     matcher: &Matcher<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let machines = filters.machines(matcher)?;
+    let machines = filters.select_machines(matcher)?;
     let types = machines.iter().map(|machine| {
         (
             machine.machine_type.name.value,
             is_usable(machine.machine_type.usable.value),
         )
     });
-    sheet(matcher, types.collect(), options)
+    build_availability_table(matcher, types.collect(), options)
 }
 
-pub(super) fn volume_types<'t>(
+pub(super) fn build_volume_type_table<'t>(
     matcher: &Matcher<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
@@ -57,15 +57,15 @@ pub(super) fn volume_types<'t>(
             flags,
         });
     }
-    sheet(matcher, selected, options)
+    build_availability_table(matcher, selected, options)
 }
 
-fn sheet<'t>(
+fn build_availability_table<'t>(
     matcher: &Matcher<'_, 't>,
     types: Vec<(&'t str, bool)>,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let zones = places(&matcher.profile().regions, options.kind);
+    let zones = list_zones(&matcher.profile().regions, options.kind);
     if zones.is_empty() {
         return Err(EmptyTable::new("region"));
     }
@@ -78,14 +78,14 @@ fn sheet<'t>(
         let key = patterns.intern(pattern.collect::<Vec<bool>>());
         TableRow {
             usable,
-            ..TableRow::new(name, nth(&mut counts, name), key)
+            ..TableRow::new(name, count_occurrence(&mut counts, name), key)
         }
     });
     let rows = merge_rows(rows, options.expand);
     let by_key = patterns.into_values();
-    let columns = columns(&zones, &by_key, options.expand);
+    let columns = build_columns(&zones, &by_key, options.expand);
     let mut table = empty_table(matcher, options, rows, columns);
-    table.keys = zones.len();
+    table.column_keys = zones.len();
     let cells = by_key
         .iter()
         .flatten()
@@ -93,12 +93,12 @@ fn sheet<'t>(
             true => CellValue::Available,
             false => CellValue::Unavailable,
         });
-    table.marks = cells.collect();
+    table.cells = cells.collect();
     Ok(table)
 }
 
 /// Creates one column per group of zones with identical availability in a region.
-fn columns<'t>(
+fn build_columns<'t>(
     zones: &[ZoneAvailability<'_, 't>],
     by_key: &[Vec<bool>],
     expand: bool,
@@ -112,7 +112,7 @@ fn columns<'t>(
     merge_equal(columns, expand, TableColumn::append)
 }
 
-fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
+fn list_zones<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
     let mut zones = Vec::new();
     let mut counts = BTreeMap::new();
     for (region_index, region) in regions.iter().enumerate() {
@@ -126,7 +126,7 @@ fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailab
                 region,
                 region_index,
                 zone,
-                nth: nth(&mut counts, (*region.name, zone.map(|zone| *zone.name))),
+                nth: count_occurrence(&mut counts, (*region.name, zone.map(|zone| *zone.name))),
                 unavailable: unavailable.map(|name| name.value).collect(),
             });
         }

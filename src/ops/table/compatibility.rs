@@ -11,30 +11,34 @@ use crate::ops::table::{
 };
 
 /// Machine types by image versions.
-pub(super) fn versions<'t>(
+pub(super) fn build_version_table<'t>(
     matcher: &Matcher<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let rows = machine_rows(&filters.machines(matcher)?, options.expand);
-    let columns = version_columns(matcher, &filters.versions(matcher, options.now)?, options);
+    let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
+    let columns = version_columns(
+        matcher,
+        &filters.select_versions(matcher, options.now)?,
+        options,
+    );
     let mut table = empty_table(matcher, options, rows, columns);
-    table.keys = matcher.version_classes();
+    table.column_keys = matcher.version_classes();
     let classes = (0..matcher.machine_classes())
         .flat_map(|machine| (0..matcher.version_classes()).map(move |version| (machine, version)));
-    table.marks = classes
-        .map(|(machine, version)| mark(matcher.answer_of_classes(machine, version)))
+    table.cells = classes
+        .map(|(machine, version)| convert_to_cell(matcher.answer_of_classes(machine, version)))
         .collect();
     Ok(table)
 }
 
-pub(super) fn flavors<'t>(
+pub(super) fn build_flavor_table<'t>(
     matcher: &Matcher<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let machines = filters.machines(matcher)?;
-    let positions = filters.versions(matcher, options.now)?;
+    let machines = filters.select_machines(matcher)?;
+    let positions = filters.select_versions(matcher, options.now)?;
     let mut table = empty_table(
         matcher,
         options,
@@ -48,8 +52,9 @@ pub(super) fn flavors<'t>(
         examples[version.class].get_or_insert(index);
     }
     for (first, example) in first_keys.iter_mut().zip(&examples) {
-        *first = table.keys;
-        table.keys += example.map_or(1, |index| matcher.versions()[index].flavors.len().max(1));
+        *first = table.column_keys;
+        table.column_keys +=
+            example.map_or(1, |index| matcher.versions()[index].flavors.len().max(1));
     }
     let mut known = Interner::new();
     for column in version_columns(matcher, &positions, options) {
@@ -73,12 +78,15 @@ pub(super) fn flavors<'t>(
         }
     }
     table.flavors = known.into_values();
-    table.marks = flavor_marks(matcher, &examples);
+    table.cells = build_flavor_cells(matcher, &examples);
     Ok(table)
 }
 
 /// Computes the cells for every machine class and every flavor of every version class.
-fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Vec<CellValue<'t>> {
+fn build_flavor_cells<'t>(
+    matcher: &Matcher<'_, 't>,
+    examples: &[Option<usize>],
+) -> Vec<CellValue<'t>> {
     let mut cells = Vec::new();
     let mut machines: Vec<Option<&IndexedMachineType<'_, 't>>> =
         vec![None; matcher.machine_classes()];
@@ -99,7 +107,7 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
             };
             cells.extend(version.flavors.iter().enumerate().map(flavor));
             if version.flavors.is_empty() {
-                cells.push(mark(compatibility));
+                cells.push(convert_to_cell(compatibility));
             }
         }
     }
@@ -107,7 +115,7 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
 }
 
 /// Converts a matching result to a cell.
-pub(super) fn mark<'t>(compatibility: &PairCompatibility) -> CellValue<'t> {
+pub(super) fn convert_to_cell<'t>(compatibility: &PairCompatibility) -> CellValue<'t> {
     match &compatibility.selected {
         _ if !compatibility.compatible => CellValue::Unfit,
         SelectionOutcome::Nothing => CellValue::Fits,
@@ -162,11 +170,11 @@ fn version_columns<'t>(
         column.append(other.0);
         members.extend(other.1);
     });
-    let ranks = ranks(matcher);
+    let ranks = rank_versions(matcher);
     columns
         .into_iter()
         .map(|(column, members)| TableColumn {
-            range: range(&members, &ranks),
+            range: find_range(&members, &ranks),
             ..column
         })
         .collect()
@@ -174,7 +182,7 @@ fn version_columns<'t>(
 
 /// Returns each version's sort position within its image, or `None` if the image has an invalid
 /// version.
-pub(super) fn ranks(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
+pub(super) fn rank_versions(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
     let mut ranks = Vec::new();
     let images = matcher
         .versions()
@@ -197,7 +205,7 @@ pub(super) fn ranks(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
 }
 
 /// Returns the lowest and highest member, if the members are consecutive versions.
-pub(super) fn range(members: &[usize], ranks: &[Option<usize>]) -> Option<(usize, usize)> {
+pub(super) fn find_range(members: &[usize], ranks: &[Option<usize>]) -> Option<(usize, usize)> {
     let rank = |member: usize| ranks[members[member]];
     let lowest = (0..members.len()).min_by_key(|member| rank(*member))?;
     let highest = (0..members.len()).max_by_key(|member| rank(*member))?;

@@ -105,7 +105,7 @@ impl TableFilters {
     }
 
     /// Returns the matching machine types.
-    pub(super) fn machines<'m, 'a, 't>(
+    pub(super) fn select_machines<'m, 'a, 't>(
         &self,
         matcher: &'m Matcher<'a, 't>,
     ) -> Result<Vec<&'m IndexedMachineType<'a, 't>>, EmptyTable> {
@@ -135,7 +135,7 @@ impl TableFilters {
     }
 
     /// Returns the indexes of the matching versions.
-    pub(super) fn versions(
+    pub(super) fn select_versions(
         &self,
         matcher: &Matcher<'_, '_>,
         now: Time,
@@ -266,7 +266,7 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
         let unknown = patterns
             .iter()
             .filter(|pattern| !names.iter().any(|name| pattern.matches(name)));
-        messages.extend(unknown.map(|pattern| missing(noun, pattern.text(), names)));
+        messages.extend(unknown.map(|pattern| describe_unmatched(noun, pattern.text(), names)));
     }
     for pattern in &filters.versions {
         let versions: Vec<&str> = images()
@@ -277,24 +277,24 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
             .collect();
         // If no image matches, `versions` is empty and only the image is reported.
         if pattern.among(&versions).is_empty() {
-            messages.push(missing("version", pattern.text(), &versions));
+            messages.push(describe_unmatched("version", pattern.text(), &versions));
         }
     }
     messages.into_iter().flatten().collect()
 }
 
 /// Describes an unmatched pattern. Returns `None` if there were no candidates.
-fn missing(noun: &str, pattern: &str, names: &[&str]) -> Option<String> {
+fn describe_unmatched(noun: &str, pattern: &str, names: &[&str]) -> Option<String> {
     let lead = if pattern.contains(['*', '?', '[']) {
         format!("no {noun} matches `{pattern}`")
     } else {
         format!("unknown {noun} `{pattern}`")
     };
-    (!names.is_empty()).then(|| format!("{lead}; {}", hint(pattern, noun, names)))
+    (!names.is_empty()).then(|| format!("{lead}; {}", suggest_name(pattern, noun, names)))
 }
 
 /// Suggests the closest name, or lists some available ones.
-fn hint(pattern: &str, noun: &str, names: &[&str]) -> String {
+fn suggest_name(pattern: &str, noun: &str, names: &[&str]) -> String {
     let candidates = || {
         names
             .iter()

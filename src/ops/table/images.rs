@@ -3,26 +3,26 @@
 use std::collections::BTreeMap;
 
 use crate::gardener::matching::{
-    self, ImageRequest, IndexedMachineType, Matcher, default_image, nth,
+    self, ImageRequest, IndexedMachineType, Matcher, count_occurrence, default_image,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::ops::table::compatibility::{machine_rows, mark};
+use crate::ops::table::compatibility::{convert_to_cell, machine_rows};
 use crate::ops::table::filter::matches_any;
 use crate::ops::table::{
     CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, empty_table,
 };
 
-pub(super) fn sheet<'t>(
+pub(super) fn build_image_table<'t>(
     matcher: &Matcher<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let machines = filters.machines(matcher)?;
+    let machines = filters.select_machines(matcher)?;
     // Version filters do not apply to this table. This only checks that some image matches.
-    filters.versions(matcher, options.now)?;
+    filters.select_versions(matcher, options.now)?;
     let mut known = BTreeMap::new();
     let images = matcher.profile().machine_images.iter().enumerate();
-    let images = images.map(|(key, image)| (key, image, nth(&mut known, *image.name)));
+    let images = images.map(|(key, image)| (key, image, count_occurrence(&mut known, *image.name)));
     let columns = images
         .filter(|(_, image, _)| matches_any(&filters.images, *image.name))
         .map(|(key, image, group_nth)| TableColumn {
@@ -35,22 +35,22 @@ pub(super) fn sheet<'t>(
         machine_rows(&machines, options.expand),
         columns.collect(),
     );
-    table.keys = matcher.profile().machine_images.len();
-    table.marks = vec![CellValue::Unfit; table.keys * matcher.machine_classes()];
+    table.column_keys = matcher.profile().machine_images.len();
+    table.cells = vec![CellValue::Unfit; table.column_keys * matcher.machine_classes()];
     let mut known = vec![false; matcher.machine_classes()];
     for machine in machines {
         if std::mem::replace(&mut known[machine.class], true) {
             continue;
         }
         for column in &table.columns {
-            table.marks[machine.class * table.keys + column.key] =
-                cell(matcher, machine, column, options);
+            table.cells[machine.class * table.column_keys + column.key] =
+                build_cell(matcher, machine, column, options);
         }
     }
     Ok(table)
 }
 
-fn cell<'t>(
+fn build_cell<'t>(
     matcher: &Matcher<'_, 't>,
     machine: &IndexedMachineType<'_, 't>,
     column: &TableColumn<'t>,
@@ -66,7 +66,7 @@ fn cell<'t>(
         Ok(matching::DefaultImageVersion::Chosen { version, .. }) => CellValue::Default {
             version: version.version.version().value,
             classification: version.version.expirable.classification_at(options.now),
-            fit: Box::new(mark(matcher.answer(machine, version))),
+            fit: Box::new(convert_to_cell(matcher.answer(machine, version))),
         },
         Ok(matching::DefaultImageVersion::Kept) => CellValue::NoDefault,
         Err(_) => {

@@ -97,9 +97,9 @@ pub struct ProfileTable<'t> {
     pub flavors: Vec<FlavorText<'t>>,
     pub(crate) distinctions: Distinctions<'t>,
     /// The cells, indexed by row key and column key.
-    pub(crate) marks: Vec<CellValue<'t>>,
+    pub(crate) cells: Vec<CellValue<'t>>,
     /// The number of column keys.
-    keys: usize,
+    column_keys: usize,
 }
 
 /// Machine types with the same capabilities, types with the same availability, or versions of an
@@ -182,23 +182,23 @@ pub enum CellValue<'t> {
 impl<'t> ProfileTable<'t> {
     #[must_use]
     pub fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
-        &self.marks[self.index(row, column)]
+        &self.cells[self.cell_index(row, column)]
     }
 
     /// Returns a cell's index in `cells`. Equivalent cells share an index.
-    pub(crate) fn index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
-        row.key * self.keys + column.key
+    pub(crate) fn cell_index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
+        row.key * self.column_keys + column.key
     }
 
     /// Returns the values of the visible cells, once per index.
     pub(crate) fn visible_cells(&self) -> impl Iterator<Item = &CellValue<'t>> {
-        let mut used = vec![false; self.marks.len()];
+        let mut used = vec![false; self.cells.len()];
         for key in BTreeSet::from_iter(self.rows.iter().map(|row| row.key)) {
             for column in &self.columns {
-                used[key * self.keys + column.key] = true;
+                used[key * self.column_keys + column.key] = true;
             }
         }
-        self.marks
+        self.cells
             .iter()
             .zip(used)
             .filter(|(_, used)| *used)
@@ -218,11 +218,15 @@ pub fn build_core_table<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(profile);
     let mut table = match options.kind {
-        TableKind::Versions => compatibility::versions(&matcher, filters, options)?,
-        TableKind::Flavors => compatibility::flavors(&matcher, filters, options)?,
-        TableKind::Images => images::sheet(&matcher, filters, options)?,
-        TableKind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
-        TableKind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
+        TableKind::Versions => compatibility::build_version_table(&matcher, filters, options)?,
+        TableKind::Flavors => compatibility::build_flavor_table(&matcher, filters, options)?,
+        TableKind::Images => images::build_image_table(&matcher, filters, options)?,
+        TableKind::MachineTypes => {
+            availability::build_machine_type_table(&matcher, filters, options)?
+        }
+        TableKind::VolumeTypes => {
+            availability::build_volume_type_table(&matcher, filters, options)?
+        }
         // This table needs `providerConfig`, so `regions` builds it.
         TableKind::Regions => return Err(EmptyTable::new("provider image")),
     };
@@ -303,8 +307,8 @@ fn empty_table<'t>(
         columns,
         flavors: Vec::new(),
         distinctions: Distinctions::default(),
-        marks: Vec::new(),
-        keys: 0,
+        cells: Vec::new(),
+        column_keys: 0,
     }
 }
 

@@ -7,7 +7,7 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::gardener::matching::{IndexedImageVersion, Matcher};
 use crate::gardener::provider::listing::FlavorListing;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
-use crate::ops::table::compatibility::{range, ranks};
+use crate::ops::table::compatibility::{find_range, rank_versions};
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
     CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
@@ -72,8 +72,8 @@ pub fn build_region_table<'t>(
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(catalog.core());
-    let positions = filters.versions(&matcher, options.now)?;
-    let regions = regions(catalog);
+    let positions = filters.select_versions(&matcher, options.now)?;
+    let regions = list_regions(catalog);
     if regions.is_empty() && catalog.is_regional() {
         return Err(EmptyTable::new("region"));
     }
@@ -86,7 +86,7 @@ pub fn build_region_table<'t>(
             .listing(image, name, &version.architectures, &regions)
             .into_iter()
             .filter(|listing| architecture.is_none_or(|name| catalog.is_for(listing, name)))
-            .map(|listing| row(catalog, version, &listing, &regions, &mut patterns, options))
+            .map(|listing| build_row(catalog, version, &listing, &regions, &mut patterns, options))
             .collect();
         // Versions are merged if all their rows have the same flavor and pattern.
         let contents: Vec<_> = rows
@@ -106,10 +106,10 @@ pub fn build_region_table<'t>(
         }
         members.extend(other.1);
     });
-    let ranks = ranks(&matcher);
+    let ranks = rank_versions(&matcher);
     let mut rows = Vec::new();
     for (mut group, members) in groups {
-        let range = range(&members, &ranks);
+        let range = find_range(&members, &ranks);
         for listed in group.iter_mut().flat_map(|row| &mut row.listed) {
             listed.range = range;
         }
@@ -135,24 +135,24 @@ fn fill_cells<'t>(
     by_key: &[RegionPattern],
     expand: bool,
 ) {
-    table.columns = columns(regions, by_key, expand);
+    table.columns = build_columns(regions, by_key, expand);
     let first_of: Vec<usize> = table.columns.iter().map(|column| column.key).collect();
-    table.keys = first_of.len();
+    table.column_keys = first_of.len();
     for (key, column) in table.columns.iter_mut().enumerate() {
         column.key = key;
     }
-    table.marks = by_key
+    table.cells = by_key
         .iter()
         .flat_map(|pattern| {
             first_of
                 .iter()
-                .map(|region| CellValue::Listed(found_at(pattern, *region)))
+                .map(|region| CellValue::Listed(availability_in(pattern, *region)))
         })
         .collect();
 }
 
 /// Returns the profile's distinct region names.
-fn regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
+fn list_regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
     let mut known = BTreeSet::new();
     catalog
         .core()
@@ -163,7 +163,7 @@ fn regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
         .collect()
 }
 
-fn row<'t>(
+fn build_row<'t>(
     catalog: &Catalog<'_, 't>,
     version: &IndexedImageVersion<'_, 't>,
     listing: &FlavorListing<'t>,
@@ -176,7 +176,7 @@ fn row<'t>(
     let mut artifacts: Vec<RegionalArtifact<'t>> = Vec::new();
     let mut known = Interner::new();
     for (region, artifact) in &listing.artifacts {
-        let availability = found(catalog, artifact);
+        let availability = classify_artifact(catalog, artifact);
         let names: ArtifactFields<'t> = artifact.names().collect();
         pattern.push((*region, availability));
         let index = known.intern((availability, names.clone()));
@@ -207,7 +207,7 @@ fn row<'t>(
     }
 }
 
-fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailability {
+fn classify_artifact(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailability {
     if artifact.names().all(|(_, name)| name.is_empty()) {
         ArtifactAvailability::Nameless
     } else if catalog.is_fallback(artifact) {
@@ -217,7 +217,7 @@ fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailabi
     }
 }
 
-fn found_at(pattern: &RegionPattern, region: usize) -> ArtifactAvailability {
+fn availability_in(pattern: &RegionPattern, region: usize) -> ArtifactAvailability {
     pattern
         .binary_search_by_key(&region, |(index, _)| *index)
         .map_or(ArtifactAvailability::None, |index| pattern[index].1)
@@ -225,7 +225,7 @@ fn found_at(pattern: &RegionPattern, region: usize) -> ArtifactAvailability {
 
 /// Creates one column per group of regions with identical cells. Its key is the first region's
 /// index.
-fn columns<'t>(
+fn build_columns<'t>(
     regions: &[&'t str],
     by_key: &[RegionPattern],
     expand: bool,

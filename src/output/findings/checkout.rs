@@ -6,7 +6,7 @@ use std::borrow::Cow;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkout {
     root: String,
-    below: String,
+    working_directory: String,
 }
 
 impl Checkout {
@@ -15,7 +15,7 @@ impl Checkout {
     pub fn new(root: &str, below: &str) -> Self {
         Self {
             root: root.trim_end_matches('/').to_owned(),
-            below: below.trim_matches('/').to_owned(),
+            working_directory: below.trim_matches('/').to_owned(),
         }
     }
 
@@ -23,13 +23,13 @@ impl Checkout {
     /// names such as `<stdin>` are unchanged.
     #[must_use]
     pub fn name<'n>(&self, name: &'n str) -> Cow<'n, str> {
-        if name.starts_with('<') || (is_absolute(name) && self.inside(name).is_none()) {
+        if name.starts_with('<') || (is_absolute(name) && self.strip_root(name).is_none()) {
             return Cow::Borrowed(name);
         }
-        let path = match self.inside(name) {
+        let path = match self.strip_root(name) {
             Some(inside) => inside.to_owned(),
-            None if self.below.is_empty() => name.to_owned(),
-            None => format!("{}/{name}", self.below),
+            None if self.working_directory.is_empty() => name.to_owned(),
+            None => format!("{}/{name}", self.working_directory),
         };
         match normalize_path(&path) {
             Some(path) if path == name => Cow::Borrowed(name),
@@ -40,7 +40,7 @@ impl Checkout {
     }
 
     /// Strips the root from an absolute path.
-    fn inside<'n>(&self, name: &'n str) -> Option<&'n str> {
+    fn strip_root<'n>(&self, name: &'n str) -> Option<&'n str> {
         name.strip_prefix(self.root.as_str())?
             .strip_prefix('/')
             .filter(|_| is_absolute(name))

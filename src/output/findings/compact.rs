@@ -23,9 +23,9 @@ pub(super) fn write(
     if options.folded {
         for group in group_across_shoots(&outcome.findings) {
             if group.count > 1 {
-                folded(&group, sources, options, out)?;
+                write_group(&group, sources, options, out)?;
             } else {
-                single(group.first, sources, options, out)?;
+                write_finding(group.first, sources, options, out)?;
             }
         }
         return Ok(());
@@ -33,31 +33,31 @@ pub(super) fn write(
     outcome
         .findings
         .iter()
-        .try_for_each(|finding| single(finding, sources, options, out))
+        .try_for_each(|finding| write_finding(finding, sources, options, out))
 }
 
-fn single(
+fn write_finding(
     finding: &Finding,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let text = finding.named_lead(sources) + &finding.display_message();
-    line(finding, &text, sources, options, out)
+    let text = finding.named_prefix(sources) + &finding.display_message();
+    write_line(finding, &text, sources, options, out)
 }
 
 /// Writes a group at its first location. The field path is omitted because it varies.
-pub(super) fn folded(
+pub(super) fn write_group(
     group: &ShootFindingGroup<'_>,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let text = format!("{} ({})", group.message, group.counts(sources));
-    line(group.first, &text, sources, options, out)
+    let text = format!("{} ({})", group.message, group.describe_counts(sources));
+    write_line(group.first, &text, sources, options, out)
 }
 
-fn line(
+fn write_line(
     finding: &Finding,
     text: &str,
     sources: &Sources,

@@ -9,15 +9,15 @@ use crate::check::lint::LintOutcome;
 use crate::output::findings::FindingDisplayOptions;
 
 /// Returns a unique fingerprint per finding. Duplicates get a sequence number.
-pub(super) fn fingerprints(
+pub(super) fn compute_fingerprints(
     outcome: &LintOutcome,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
 ) -> Vec<String> {
     let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
     let fingerprint = |finding: &Finding| {
-        let file = options.name(sources.get(finding.place.file).name());
-        let hash = hash(finding, &file);
+        let file = options.relative_path(sources.get(finding.place.file).name());
+        let hash = hash_identity(finding, &file);
         let count = seen.entry(hash).or_default();
         *count += 1;
         if *count == 1 {
@@ -31,7 +31,7 @@ pub(super) fn fingerprints(
 
 /// Computes the FNV-1a hash of a finding's identity. It must stay stable, or every known finding
 /// would be reported as new.
-fn hash(finding: &Finding, file: &str) -> u128 {
+fn hash_identity(finding: &Finding, file: &str) -> u128 {
     let subject = &finding.subject;
     let [kind, namespace, name] = [&subject.kind, &subject.namespace, &subject.name]
         .map(|text| text.as_deref().unwrap_or_default());

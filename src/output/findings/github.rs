@@ -16,18 +16,18 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     for by_file in (outcome.findings).chunk_by(|a, b| a.place.file == b.place.file) {
-        let name = options.name(sources.get(by_file[0].place.file).name());
+        let name = options.relative_path(sources.get(by_file[0].place.file).name());
         let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
         writeln!(out, "::group::{}", escape_message(&title))?;
         for finding in by_file {
-            annotation(finding, sources, options, out)?;
+            write_annotation(finding, sources, options, out)?;
         }
         writeln!(out, "::endgroup::")?;
     }
     Ok(())
 }
 
-fn annotation(
+fn write_annotation(
     finding: &Finding,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
@@ -41,7 +41,7 @@ fn annotation(
     let source = sources.get(finding.place.file);
     let start = source.position(finding.place.span.start);
     let end = source.position(finding.place.span.end);
-    let file = escape_property(&options.name(source.name()));
+    let file = escape_property(&options.relative_path(source.name()));
     let title = escape_property(&format!("cpcap ({})", finding.rule));
     write!(
         out,

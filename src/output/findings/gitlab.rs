@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::Sources;
 use crate::check::lint::LintOutcome;
-use crate::output::findings::fingerprint::fingerprints;
+use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::{FindingDisplayOptions, full_message};
 use crate::output::json;
 
@@ -39,13 +39,13 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let fingerprints = fingerprints(outcome, sources, options);
+    let fingerprints = compute_fingerprints(outcome, sources, options);
     let issues = (outcome.findings.iter().zip(fingerprints))
-        .map(|(finding, fingerprint)| issue(finding, fingerprint, sources, options));
+        .map(|(finding, fingerprint)| build_issue(finding, fingerprint, sources, options));
     json::write(&issues.collect::<Vec<_>>(), out)
 }
 
-fn issue<'a>(
+fn build_issue<'a>(
     finding: &'a Finding,
     fingerprint: String,
     sources: &'a Sources,
@@ -63,7 +63,7 @@ fn issue<'a>(
             Severity::Note => "info",
         },
         location: CodeQualityLocation {
-            path: options.name(source.name()),
+            path: options.relative_path(source.name()),
             lines: CodeQualityLines {
                 begin: line(finding.place.span.start),
                 end: line(finding.place.span.end),

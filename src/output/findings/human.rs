@@ -56,18 +56,18 @@ pub(super) fn write(
     let (mut text, mut hidden) = (String::new(), 0);
     for (group, is_shown) in similar.iter().zip(shown) {
         let members = std::iter::once(&group.first).chain(&group.others);
-        let caused = members.filter_map(|cause| consequences.get(&key(cause)));
+        let caused = members.filter_map(|cause| consequences.get(&cause_key(cause)));
         let caused = caused.flatten().copied();
         if !is_shown {
             hidden += 1 + group.others.len() + caused.count();
             continue;
         }
-        if let Some(group) = folded(group.at) {
-            compact::folded(group, sources, options, out)?;
+        if let Some(group) = folded(group.index) {
+            compact::write_group(group, sources, options, out)?;
         } else {
             text.clear();
             let (first, owner) = (group.first, object_prefix(group.first, outcome));
-            draw(first, &owner, sources, options, &mut renderer, &mut text)?;
+            draw_finding(first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
             options.print(&build_notes(group, caused, sources), out)?;
         }
@@ -133,9 +133,9 @@ pub fn write_fatal_error(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let title = Some(ExcerptTitle {
-        own: "",
-        own_width: 0,
-        of_input: path,
+        prefix: "",
+        prefix_width: 0,
+        path,
     });
     let mut text = String::new();
     let excerpt = Excerpt {
@@ -153,7 +153,7 @@ pub fn write_fatal_error(
 /// Identifies a finding as the cause of others.
 type FindingKey<'a> = (&'a str, &'a FieldPath, Place);
 
-fn key(finding: &Finding) -> FindingKey<'_> {
+fn cause_key(finding: &Finding) -> FindingKey<'_> {
     (finding.rule, &finding.field, finding.place)
 }
 
@@ -167,13 +167,13 @@ fn split_by_cause(
         .map(|finding| {
             let cause = finding.cause.as_ref();
             let cause = cause.map(|cause| (cause.rule, &cause.field, cause.place));
-            (key(finding), cause)
+            (cause_key(finding), cause)
         })
         .collect();
     let mut consequences: BTreeMap<FindingKey<'_>, Vec<&Finding>> = BTreeMap::new();
     let mut independent = Vec::new();
     for finding in findings {
-        let mut root = key(finding);
+        let mut root = cause_key(finding);
         // The iteration limit guards against cycles.
         for _ in 0..causes.len() {
             match causes.get(&root) {
@@ -181,7 +181,7 @@ fn split_by_cause(
                 _ => break,
             }
         }
-        if root == key(finding) || causes.get(&root).is_some_and(Option::is_some) {
+        if root == cause_key(finding) || causes.get(&root).is_some_and(Option::is_some) {
             independent.push(finding);
         } else {
             consequences.entry(root).or_default().push(finding);
@@ -243,7 +243,7 @@ fn object_prefix(finding: &Finding, outcome: &LintOutcome) -> String {
 
 /// Draws a finding with its nearby labels, followed by a separate excerpt for each distant
 /// location.
-fn draw(
+fn draw_finding(
     finding: &Finding,
     owner: &str,
     sources: &Sources,
@@ -252,18 +252,18 @@ fn draw(
     out: &mut String,
 ) -> io::Result<()> {
     let (labels, far) = partition_labels(finding, sources);
-    let heading = format!("{}[{}]", finding.severity, link(finding.rule, options));
+    let heading = format!("{}[{}]", finding.severity, link_rule(finding.rule, options));
     let message = finding.display_message();
     let path = match finding.is_in_export(sources) {
-        true => finding.named_lead(sources),
+        true => finding.named_prefix(sources),
         false => format!("{owner}{}", finding.field),
     };
     let excerpt = Excerpt {
         message: &message,
         title: Some(ExcerptTitle {
-            own: &heading,
-            own_width: finding.severity.as_str().len() + finding.rule.len() + 2,
-            of_input: path.trim_end_matches(": "),
+            prefix: &heading,
+            prefix_width: finding.severity.as_str().len() + finding.rule.len() + 2,
+            path: path.trim_end_matches(": "),
         }),
         severity: finding.severity,
         help: finding.help.as_deref(),
@@ -310,7 +310,7 @@ fn is_near(source: &Source, a: Span, b: Span) -> bool {
 }
 
 /// Returns the rule name, linked to its documentation if the terminal and the build support that.
-fn link(rule: &str, options: FindingDisplayOptions<'_>) -> String {
+fn link_rule(rule: &str, options: FindingDisplayOptions<'_>) -> String {
     match (options.links, crate::docs_url(rule)) {
         (true, Some(url)) => format!("\u{1b}]8;;{url}\u{1b}\\{rule}\u{1b}]8;;\u{1b}\\"),
         _ => rule.to_owned(),

@@ -230,7 +230,7 @@ fn json_folded(outcome: &LintOutcome) -> Vec<JsonFolded<'_>> {
         severity: group.first.severity,
         count: group.count,
         shoots: group.shoots(),
-        first: group.at,
+        first: group.index,
         message: group.message.into_owned(),
     });
     folded.collect()

@@ -52,7 +52,7 @@ pub(super) fn write(
         let mut titles = HashMap::new();
         for finding in findings {
             let title = unique_title(finding, sources, &mut titles);
-            test_case(finding, &title, &name, fails(&finding), sources, out)?;
+            write_test_case(finding, &title, &name, fails(&finding), sources, out)?;
         }
         writeln!(out, "  </testsuite>")?;
     }
@@ -78,7 +78,7 @@ fn unique_title(finding: &Finding, sources: &Sources, seen: &mut HashMap<String,
 }
 
 /// Writes one test. `title` and `file` must already be escaped.
-fn test_case(
+fn write_test_case(
     finding: &Finding,
     title: &str,
     file: &str,
@@ -87,7 +87,7 @@ fn test_case(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let place = sources.place_of(finding.place);
-    let body = text(&format!(
+    let body = escape_content(&format!(
         "{}: {}[{}] {}",
         escape_line(&place),
         finding.severity,
@@ -110,7 +110,7 @@ fn test_case(
 
 /// Escapes element content, including `>` because of `]]>`. Characters that XML forbids become
 /// visible escapes.
-fn text(text: &str) -> String {
+fn escape_content(text: &str) -> String {
     let shown = escape_text(text)
         .replace('&', "&amp;")
         .replace('<', "&lt;")
@@ -122,7 +122,7 @@ fn text(text: &str) -> String {
 
 /// Escapes an attribute value, including the newlines and tabs that parsers would turn into spaces.
 fn escape_attribute(value: &str) -> String {
-    text(value)
+    escape_content(value)
         .replace('"', "&quot;")
         .replace('\n', "&#10;")
         .replace('\t', "&#9;")
@@ -130,12 +130,12 @@ fn escape_attribute(value: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{escape_attribute, text};
+    use super::{escape_attribute, escape_content};
 
     #[test]
     fn nothing_ends_a_text_or_an_attribute_early() {
         assert_eq!(
-            text("<a> ]]> & ü\u{0}\u{ffff}\r\n"),
+            escape_content("<a> ]]> & ü\u{0}\u{ffff}\r\n"),
             "&lt;a&gt; ]]&gt; &amp; ü\\u{0}\\u{ffff}\\u{d}\n"
         );
         assert_eq!(escape_attribute("\"'\n\t"), "&quot;'&#10;&#9;");

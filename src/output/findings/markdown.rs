@@ -46,7 +46,7 @@ pub(super) fn write(
             .collect();
         let mut entries = Vec::new();
         for finding in &findings {
-            let entry = entry(finding, sources, options);
+            let entry = format_entry(finding, sources, options);
             // Stop entirely, so that no less severe finding takes the space.
             if entry.len() > available {
                 available = 0;
@@ -83,13 +83,17 @@ pub(super) fn write(
 }
 
 /// Formats a finding with its related locations and help.
-fn entry(finding: &Finding, sources: &Sources, options: FindingDisplayOptions<'_>) -> String {
+fn format_entry(
+    finding: &Finding,
+    sources: &Sources,
+    options: FindingDisplayOptions<'_>,
+) -> String {
     let place = |place: Place| {
         let source = sources.get(place.file);
         let position = source.position(place.span.start);
         format!(
             "{}:{}:{}",
-            options.name(source.name()),
+            options.relative_path(source.name()),
             position.line,
             position.column
         )
@@ -97,7 +101,7 @@ fn entry(finding: &Finding, sources: &Sources, options: FindingDisplayOptions<'_
     let rule = finding.rule;
     let rule = crate::docs_url(rule)
         .map_or_else(|| format!("`{rule}`"), |url| format!("[`{rule}`](<{url}>)"));
-    let message = escape(&(finding.named_lead(sources) + &finding.display_message()));
+    let message = escape(&(finding.named_prefix(sources) + &finding.display_message()));
     let mut text = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
     for label in &finding.related {
         let location = escape(&place(label.place));

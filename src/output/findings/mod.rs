@@ -109,7 +109,7 @@ impl FindingDisplayOptions<'_> {
     }
 
     /// Returns a file's path relative to the checkout root.
-    fn name<'n>(&self, name: &'n str) -> Cow<'n, str> {
+    fn relative_path<'n>(&self, name: &'n str) -> Cow<'n, str> {
         self.checkout
             .map_or(Cow::Borrowed(name), |checkout| checkout.name(name))
     }
@@ -177,7 +177,7 @@ pub fn summary(summary: &Summary) -> String {
     }
     if let Some(fixes) = fixes {
         line += &format!("; fixed {}", describe_fixes(fixes));
-    } else if let Some(fixable) = self::fixable(fixable) {
+    } else if let Some(fixable) = self::describe_fixable(fixable) {
         line += &format!("; {fixable}");
     }
     let level = if not_shown.notes > 0 {
@@ -201,7 +201,7 @@ pub fn summary(summary: &Summary) -> String {
 }
 
 /// Returns `3 fixable with --fix (2 more with --unsafe-fixes)`, or `None` if nothing is fixable.
-fn fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
+fn describe_fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
     match (safe, doubtful) {
         (0, 0) => None,
         (0, doubtful) => Some(format!("{doubtful} fixable with --fix --unsafe-fixes")),
@@ -290,7 +290,7 @@ fn select_most_severe(severities: impl Iterator<Item = Severity>, limit: usize) 
 
 /// Combines the field, message and help, for formats with a single message field.
 fn full_message(finding: &Finding, sources: &Sources) -> String {
-    let field = finding.named_lead(sources);
+    let field = finding.named_prefix(sources);
     let help = finding
         .help
         .as_ref()

@@ -38,7 +38,7 @@ pub fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
 /// # Errors
 /// Fails only if serialization does.
 pub fn json(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
-    output::json::text(&printed.rendered.value(printed.shape))
+    output::json::to_pretty_string(&printed.rendered.value(printed.shape))
 }
 
 /// Returns the object as YAML, with a header comment that lists its sources.

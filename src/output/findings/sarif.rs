@@ -13,7 +13,7 @@ use crate::check::lint::LintOutcome;
 use crate::check::rules::shoot::violations::error_type_name;
 use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
-use crate::output::findings::fingerprint::fingerprints;
+use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::line_hash::LineHashes;
 use crate::output::findings::{FindingDisplayOptions, full_message, select_most_severe};
 use crate::output::json;
@@ -244,7 +244,7 @@ pub(super) fn write(
     let mut line_hashes = HashMap::new();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
-    let findings = (outcome.findings.iter()).zip(fingerprints(outcome, sources, options));
+    let findings = (outcome.findings.iter()).zip(compute_fingerprints(outcome, sources, options));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
@@ -252,7 +252,7 @@ pub(super) fn write(
             .entry(finding.place.file)
             .or_insert_with(|| LineHashes::new(source.text()));
         let line_hash = hashes.fingerprint(source.line_index(finding.place.span.start));
-        let mut converted = result(finding, fingerprint, &index, sources, options);
+        let mut converted = build_result(finding, fingerprint, &index, sources, options);
         converted
             .partial_fingerprints
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
@@ -263,7 +263,7 @@ pub(super) fn write(
         .iter()
         .map(|finding| finding.rule)
         .collect();
-    let rules = rules::all().map(|rule| descriptor(rule, reported_rules.contains(rule.name)));
+    let rules = rules::all().map(|rule| describe_rule(rule, reported_rules.contains(rule.name)));
     let driver = Driver {
         name: "cpcap",
         semantic_version: env!("CARGO_PKG_VERSION"),
@@ -312,7 +312,7 @@ pub(crate) fn truncation_warning(outcome: &LintOutcome) -> Option<String> {
 
 /// Describes a rule. Its documentation is included only if it has findings, because all pages
 /// together exceed a megabyte.
-fn descriptor(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
+fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
     let text = format!(
         "{} Run `cpcap explain {}` for details.",
         rule.summary, rule.name
@@ -336,7 +336,7 @@ fn descriptor(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
     }
 }
 
-fn result<'a>(
+fn build_result<'a>(
     finding: &'a Finding,
     fingerprint: String,
     index: &BTreeMap<&str, usize>,
@@ -350,8 +350,8 @@ fn result<'a>(
     let locate = |place: Place| {
         let source = sources.get(place.file);
         PhysicalLocation {
-            artifact_location: artifact(&options.name(source.name())),
-            region: region(source, place.span),
+            artifact_location: locate_artifact(&options.relative_path(source.name())),
+            region: convert_span(source, place.span),
         }
     };
     let related = (finding.related.iter().enumerate()).map(|(id, label)| SarifLocation {
@@ -393,19 +393,19 @@ fn sarif_fix<'a>(
     options: FindingDisplayOptions<'_>,
 ) -> SarifFix<'a> {
     let replacements = fix.edits.iter().map(|edit| Replacement {
-        deleted_region: region(source, edit.span),
+        deleted_region: convert_span(source, edit.span),
         inserted_content: InsertedContent { text: &edit.text },
     });
     SarifFix {
         description: fix.title.clone().into(),
         artifact_changes: [SarifArtifactChange {
-            artifact_location: artifact(&options.name(source.name())),
+            artifact_location: locate_artifact(&options.relative_path(source.name())),
             replacements: replacements.collect(),
         }],
     }
 }
 
-fn region(source: &Source, span: Span) -> SarifRegion {
+fn convert_span(source: &Source, span: Span) -> SarifRegion {
     let (start, end) = (source.position(span.start), source.position(span.end));
     SarifRegion {
         start_line: start.line,
@@ -416,7 +416,7 @@ fn region(source: &Source, span: Span) -> SarifRegion {
 }
 
 /// Converts a path to a `file:` URI, or to a URI relative to the checkout root.
-fn artifact(name: &str) -> ArtifactLocation {
+fn locate_artifact(name: &str) -> ArtifactLocation {
     let encoded = percent_encode(name);
     let (uri, uri_base_id) = if name.starts_with('/') {
         (format!("file://{encoded}"), None)
@@ -443,15 +443,18 @@ fn percent_encode(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::artifact;
+    use super::locate_artifact;
 
     #[test]
     fn files_are_uris() {
-        assert_eq!(artifact("a b/ü%:.yaml").uri, "a%20b/%C3%BC%25%3A.yaml");
-        assert_eq!(artifact("/srv/a.yaml").uri, "file:///srv/a.yaml");
-        assert_eq!(artifact("C:/a.yaml").uri, "file:///C%3A/a.yaml");
-        assert_eq!(artifact("<stdin>").uri, "%3Cstdin%3E");
-        assert!(artifact("/srv/a.yaml").uri_base_id.is_none());
-        assert_eq!(artifact("a.yaml").uri_base_id, Some("%SRCROOT%"));
+        assert_eq!(
+            locate_artifact("a b/ü%:.yaml").uri,
+            "a%20b/%C3%BC%25%3A.yaml"
+        );
+        assert_eq!(locate_artifact("/srv/a.yaml").uri, "file:///srv/a.yaml");
+        assert_eq!(locate_artifact("C:/a.yaml").uri, "file:///C%3A/a.yaml");
+        assert_eq!(locate_artifact("<stdin>").uri, "%3Cstdin%3E");
+        assert!(locate_artifact("/srv/a.yaml").uri_base_id.is_none());
+        assert_eq!(locate_artifact("a.yaml").uri_base_id, Some("%SRCROOT%"));
     }
 }

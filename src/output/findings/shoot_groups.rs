@@ -13,7 +13,7 @@ use crate::base::source::Sources;
 pub(super) struct ShootFindingGroup<'a> {
     pub first: &'a Finding,
     /// The index of `first` among all findings.
-    pub at: usize,
+    pub index: usize,
     /// The message, with Shoot and worker pool names replaced by `…`.
     pub message: Cow<'a, str>,
     pub count: usize,
@@ -28,7 +28,7 @@ impl ShootFindingGroup<'_> {
     }
 
     /// `12 findings in 7 Shoots`. Shoots in an export are named, since no file name identifies them.
-    pub(crate) fn counts(&self, sources: &Sources) -> String {
+    pub(crate) fn describe_counts(&self, sources: &Sources) -> String {
         let counts = format!(
             "{} in {}",
             messages::pluralize(self.count, "finding"),
@@ -42,7 +42,7 @@ impl ShootFindingGroup<'_> {
         });
         format!(
             "{counts}: {}",
-            messages::join_truncated(&names.collect::<Vec<_>>(), 3, 4)
+            messages::join_truncated(names.collect::<Vec<_>>(), 3, 4)
         )
     }
 }
@@ -54,7 +54,7 @@ pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup
     for (position, finding) in findings.iter().enumerate() {
         let new_group = |message| ShootFindingGroup {
             first: finding,
-            at: position,
+            index: position,
             message,
             count: 1,
             shoots: BTreeSet::new(),
@@ -64,7 +64,7 @@ pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup
             groups.push(new_group(finding.display_message()));
             continue;
         }
-        let message = finding.marked(without_names(&finding.message));
+        let message = finding.marked(mask_names(&finding.message));
         let key = (finding.rule, finding.severity, message.clone());
         let index = *indexes.entry(key).or_insert(groups.len());
         match groups.get_mut(index) {
@@ -78,7 +78,7 @@ pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup
 }
 
 /// Replaces Shoot and worker pool names with `…`.
-fn without_names(message: &str) -> Cow<'_, str> {
+fn mask_names(message: &str) -> Cow<'_, str> {
     const BEFORE: [&str; 2] = ["pool `", "Shoot `"];
     let mut out = String::new();
     let mut rest = message;
@@ -109,13 +109,13 @@ mod tests {
     #[test]
     fn only_names_of_pools_and_shoots_go() {
         assert_eq!(
-            without_names("pool `a` cannot use `b`, pool `c d` can"),
+            mask_names("pool `a` cannot use `b`, pool `c d` can"),
             "pool `…` cannot use `b`, pool `…` can"
         );
         assert_eq!(
-            without_names("Shoot `garden-x/a` and `x`"),
+            mask_names("Shoot `garden-x/a` and `x`"),
             "Shoot `…` and `x`"
         );
-        assert_eq!(without_names("no names, pool `"), "no names, pool `");
+        assert_eq!(mask_names("no names, pool `"), "no names, pool `");
     }
 }

@@ -23,7 +23,7 @@ type SimilarityKey<'a> = (&'a str, Severity, String, String, Option<String>);
 pub(crate) struct SimilarFindings<'a> {
     pub first: &'a Finding,
     /// The index of `first` among all findings.
-    pub at: usize,
+    pub index: usize,
     pub others: Vec<&'a Finding>,
 }
 
@@ -35,7 +35,7 @@ pub(crate) fn group_similar<'a>(
 ) -> Vec<SimilarFindings<'a>> {
     let single = |index: usize| SimilarFindings {
         first: findings[index],
-        at: index,
+        index,
         others: Vec::new(),
     };
     let mut groups = Vec::new();
@@ -61,7 +61,7 @@ pub(crate) fn group_similar<'a>(
             groups.extend(indexes.into_iter().map(single));
         }
     }
-    groups.sort_by_key(|group| group.at);
+    groups.sort_by_key(|group| group.index);
     groups
 }
 
@@ -90,7 +90,7 @@ impl SimilarFindings<'_> {
                 let line = format!(
                     "{} more like this{}",
                     findings.len(),
-                    self.places(findings, sources)
+                    self.describe_locations(findings, sources)
                 );
                 let owner = if findings.len() == 1 { "its" } else { "their" };
                 match help.filter(|_| *help != first_help) {
@@ -100,7 +100,7 @@ impl SimilarFindings<'_> {
             })
             .collect();
         if !remaining.is_empty() {
-            let places = self.places(&remaining, sources);
+            let places = self.describe_locations(&remaining, sources);
             let number = remaining.len();
             lines.push(format!(
                 "{number} more like this, with different help{places}"
@@ -113,7 +113,7 @@ impl SimilarFindings<'_> {
     }
 
     /// `, in lines 25, 31, 37, 43, 49, 55, …`
-    fn places(&self, findings: &[&Finding], sources: &Sources) -> String {
+    fn describe_locations(&self, findings: &[&Finding], sources: &Sources) -> String {
         if findings.iter().all(|finding| finding.is_in_export(sources)) {
             let mut names: Vec<String> = findings
                 .iter()

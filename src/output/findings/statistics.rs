@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
 use crate::check::lint::{Fixable, LintOutcome};
-use crate::output::findings::{FindingDisplayOptions, fixable};
+use crate::output::findings::{FindingDisplayOptions, describe_fixable};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// The number of findings for one rule.
@@ -42,7 +42,7 @@ pub(super) fn count_by_rule(findings: &[Finding]) -> Vec<RuleCount<'_>> {
             rule,
             severity,
             count: findings.len(),
-            fixable: Fixable::of(findings.iter().copied()),
+            fixable: Fixable::from_findings(findings.iter().copied()),
         })
         .collect();
     counts.sort_by_key(|total| Reverse(total.count));
@@ -73,7 +73,7 @@ pub(super) fn write(
                 total.severity.as_str(),
                 TextStyle::for_severity(total.severity),
             ),
-            TableCell::from(fixable(total.fixable).unwrap_or_default()),
+            TableCell::from(describe_fixable(total.fixable).unwrap_or_default()),
         ]);
     }
     let mut document = Document::default();

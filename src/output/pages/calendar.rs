@@ -24,17 +24,17 @@ const MAX_DISTANCE: i64 = 12 * 365 * DAY;
 const MIN_MARGIN: i64 = 120 * DAY;
 
 /// Renders a calendar. `number` is its index on the page, and `explain` lists all names in full.
-pub(super) fn draw(
+pub(super) fn render_calendar(
     timeline: &VersionCalendar<'_>,
     uses: Option<&ProfileUses<'_>>,
     number: usize,
     explain: bool,
 ) -> Markup {
     html! {
-        (drawing(&[(None, timeline)], uses, number))
+        (draw_calendars(&[(None, timeline)], uses, number))
         h3 { "Classification changes" }
-        (timeline.dates(explain).html())
-        @let moves = timeline.moves(explain).html();
+        (timeline.render_dates(explain).html())
+        @let moves = timeline.render_forced_updates(explain).html();
         @if !moves.0.is_empty() {
             h3 { "Forced updates" }
             (moves)
@@ -43,14 +43,14 @@ pub(super) fn draw(
 }
 
 /// Draws two revisions above each other on a shared axis.
-pub(super) fn before_and_after([old, new]: &[VersionCalendar<'_>; 2], number: usize) -> Markup {
-    drawing(&[(Some("Before"), old), (Some("After"), new)], None, number)
+pub(super) fn draw_revisions([old, new]: &[VersionCalendar<'_>; 2], number: usize) -> Markup {
+    draw_calendars(&[(Some("Before"), old), (Some("After"), new)], None, number)
 }
 
 /// A calendar with an optional heading.
 type CalendarPart<'c, 'v> = (Option<&'static str>, &'c VersionCalendar<'v>);
 
-fn drawing(
+fn draw_calendars(
     parts: &[CalendarPart<'_, '_>],
     uses: Option<&ProfileUses<'_>>,
     number: usize,
@@ -59,18 +59,18 @@ fn drawing(
         return html! {};
     };
     let scale = TimeScale::new(parts, profile);
-    let rows = rows(parts);
+    let rows = build_rows(parts);
     html! {
-        (tools(parts))
-        (legend(parts, profile, number))
+        (render_toolbar(parts))
+        (render_legend(parts, profile, number))
         div.calendar {
             div.cal-axis-side {}
-            div.cal-axis { (axis(&scale)) }
+            div.cal-axis { (draw_axis(&scale)) }
             div.cal-names {
-                @for row in &rows { (name(row, uses)) }
+                @for row in &rows { (render_row_name(row, uses)) }
             }
             div.cal-scroll tabindex="0" role="group" aria-label="Versions over time" {
-                (chart(&rows, &scale))
+                (draw_chart(&rows, &scale))
             }
         }
     }
@@ -79,11 +79,11 @@ fn drawing(
 fn all_lifecycles<'c, 'v>(
     parts: &[CalendarPart<'c, 'v>],
 ) -> impl Iterator<Item = &'c VersionTimeline<'v>> {
-    parts.iter().flat_map(|(_, timeline)| &timeline.lives)
+    parts.iter().flat_map(|(_, timeline)| &timeline.timelines)
 }
 
 /// Renders the zoom buttons and the upgrade path toggle.
-fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
+fn render_toolbar(parts: &[CalendarPart<'_, '_>]) -> Markup {
     html! {
         div.cal-tools {
             @if all_lifecycles(parts).any(|timeline| !timeline.targets.is_empty()) {
@@ -99,12 +99,16 @@ fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
 }
 
 /// Renders the legend for the classifications and symbols in use.
-fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number: usize) -> Markup {
+fn render_legend(
+    parts: &[CalendarPart<'_, '_>],
+    profile: &ProfileForecast<'_>,
+    number: usize,
+) -> Markup {
     let used: HashSet<&str> = all_lifecycles(parts)
         .flat_map(|timeline| {
             (timeline.changes.iter().map(|(_, stage)| *stage)).chain([timeline.first])
         })
-        .map(class)
+        .map(stage_class)
         .collect();
     let known = Classification::ALL.map(Classification::as_str);
     let shown = known
@@ -115,24 +119,24 @@ fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number:
         ul.cal-legend {
             @for word in shown {
                 li {
-                    svg width="28" height=(BAR) aria-hidden="true" { (bar(word, "")) }
+                    svg width="28" height=(BAR) aria-hidden="true" { (draw_bar(word, "")) }
                     " " (word)
                 }
             }
-            @for change in TimelineChange::ALL.iter().filter(|change| all_lifecycles(parts).any(|lifecycle| lifecycle.fate == Some(**change))) {
+            @for change in TimelineChange::ALL.iter().filter(|change| all_lifecycles(parts).any(|lifecycle| lifecycle.difference == Some(**change))) {
                 li { (change_symbol(*change)) " " (change.as_str()) }
             }
             @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
                 li { b.red { "✕" } " expires with no upgrade path" }
             }
-            li { b.cal-today { "┃" } " " (profile.start()) ": " (profile.now) }
+            li { b.cal-today { "┃" } " " (profile.start_label()) ": " (profile.now) }
         }
-        @if number == 0 { (patterns()) }
+        @if number == 0 { (define_patterns()) }
     }
 }
 
 /// Defines the fill patterns and the arrowhead, once per page.
-fn patterns() -> Markup {
+fn define_patterns() -> Markup {
     html! {
         svg.cal-patterns width="0" height="0" aria-hidden="true" {
             defs {
@@ -156,7 +160,7 @@ fn patterns() -> Markup {
 enum TimelineRow<'c, 'v> {
     Part(&'static str, bool),
     Heading(&'v str),
-    Life(VersionRow<'c, 'v>),
+    Version(VersionRow<'c, 'v>),
 }
 
 /// The row of one version.
@@ -167,10 +171,10 @@ struct VersionRow<'c, 'v> {
     /// The reference time.
     now: Time,
     /// The first case in which the version has no upgrade path.
-    stuck: Option<&'c MissingUpgradePath<'v>>,
+    missing_path: Option<&'c MissingUpgradePath<'v>>,
 }
 
-fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
+fn build_rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
     let mut rows = Vec::new();
     for (part, (heading, calendar)) in parts.iter().enumerate() {
         let mut missing_paths = BTreeMap::new();
@@ -183,14 +187,17 @@ fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
             timeline,
             part,
             now: calendar.profile.now,
-            stuck: missing_paths
+            missing_path: missing_paths
                 .get(&(timeline.image, timeline.version))
                 .copied(),
         };
-        rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.lives.is_empty())));
-        for list in calendar.lives.chunk_by(|a, b| a.image == b.image) {
+        rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.timelines.is_empty())));
+        for list in calendar.timelines.chunk_by(|a, b| a.image == b.image) {
             rows.push(TimelineRow::Heading(list[0].image.unwrap_or("Kubernetes")));
-            rows.extend(list.iter().map(|timeline| TimelineRow::Life(row(timeline))));
+            rows.extend(
+                list.iter()
+                    .map(|timeline| TimelineRow::Version(row(timeline))),
+            );
         }
     }
     rows
@@ -206,9 +213,11 @@ fn change_symbol(change: TimelineChange) -> Markup {
     html! { b.(class) aria-hidden="true" { (sign) } }
 }
 
-fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
+fn render_row_name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
     let VersionRow {
-        timeline, stuck, ..
+        timeline,
+        missing_path: stuck,
+        ..
     } = match row {
         TimelineRow::Part(text, is_empty) => {
             return html! {
@@ -216,7 +225,7 @@ fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
             };
         }
         TimelineRow::Heading(text) => return html! { div.cal-group { (escape_name(text)) } },
-        TimelineRow::Life(row) => row,
+        TimelineRow::Version(row) => row,
     };
     let key = EntryKey {
         what: match timeline.image {
@@ -232,13 +241,13 @@ fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
         .unwrap_or_default();
     html! {
         div.cal-name title=(escape_name(timeline.version)) {
-            @if let Some(change) = timeline.fate { (change_symbol(change)) " " }
+            @if let Some(change) = timeline.difference { (change_symbol(change)) " " }
             @if stuck.is_some() {
                 b.red title="expires with no upgrade path" { "✕" } " "
             }
             (escape_name(timeline.version))
             @if !used.is_empty() { " " small { (used) } }
-            @if let Some(change) = timeline.fate { " " small { (change.as_str()) } }
+            @if let Some(change) = timeline.difference { " " small { (change.as_str()) } }
         }
     }
 }
@@ -293,16 +302,16 @@ impl TimeScale {
 
     /// Maps a time to a position from 0 to 1.
     #[allow(clippy::cast_precision_loss)]
-    fn part(&self, time: i64) -> f64 {
+    fn fraction(&self, time: i64) -> f64 {
         let time = time.clamp(self.from, self.until);
         (time - self.from) as f64 / (self.until - self.from) as f64
     }
 
-    fn across(&self, time: Time) -> String {
-        percent(self.part(time.unix()))
+    fn x_position(&self, time: Time) -> String {
+        format_percent(self.fraction(time.unix()))
     }
 
-    fn has(&self, time: Time) -> bool {
+    fn contains(&self, time: Time) -> bool {
         (self.from..=self.until).contains(&time.unix())
     }
 
@@ -360,18 +369,18 @@ impl Month {
 }
 
 /// Formats a percentage precisely enough to distinguish days.
-fn percent(part: f64) -> String {
+fn format_percent(part: f64) -> String {
     let text = format!("{:.3}", part * 100.0);
     format!("{}%", text.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// Draws the axis as a separate SVG, so that it can stay visible while the chart scrolls.
-fn axis(scale: &TimeScale) -> Markup {
-    let now = scale.across(scale.now);
+fn draw_axis(scale: &TimeScale) -> Markup {
+    let now = scale.x_position(scale.now);
     html! {
         svg aria-hidden="true" width="100%" height=(AXIS) {
             @for month in scale.months() {
-                @let x = scale.across(month.start);
+                @let x = scale.x_position(month.start);
                 line class={ "cal-tick " (month.class()) } x1=(x) x2=(x) y1="20" y2=(AXIS) {}
                 text class={ "cal-when " (month.class()) } x=(x) y="30" dx="4" {
                     @if month.number == 1 { (format!("{:04}", month.year)) }
@@ -384,9 +393,9 @@ fn axis(scale: &TimeScale) -> Markup {
     }
 }
 
-fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
+fn draw_chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let height = ROW * rows.len() + 4;
-    let now = scale.across(scale.now);
+    let now = scale.x_position(scale.now);
     html! {
         svg.cal-chart role="img" aria-label="The same dates as in the tables below" width="100%"
             height=(height) data-days=(scale.days()) data-now=(now) {
@@ -394,28 +403,28 @@ fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
                 @let class = match row {
                     TimelineRow::Part(..) => "cal-list cal-part",
                     TimelineRow::Heading(_) => "cal-list",
-                    TimelineRow::Life(row) if row.timeline.fate.is_some() => "cal-differs",
-                    TimelineRow::Life(_) => "",
+                    TimelineRow::Version(row) if row.timeline.difference.is_some() => "cal-differs",
+                    TimelineRow::Version(_) => "",
                 };
                 @if !class.is_empty() {
                     rect class=(class) width="100%" y=(index * ROW) height=(ROW) {}
                 }
             }
             @for month in scale.months() {
-                @let x = scale.across(month.start);
+                @let x = scale.x_position(month.start);
                 line class={ "cal-tick " (month.class()) } x1=(x) x2=(x) y1="0" y2=(height) {}
             }
             @for (index, row) in rows.iter().enumerate() {
-                @if let TimelineRow::Life(row) = row { (stages(row, index * ROW, scale)) }
+                @if let TimelineRow::Version(row) = row { (draw_stages(row, index * ROW, scale)) }
             }
-            (arrows(rows, scale))
+            (draw_arrows(rows, scale))
             line.cal-now x1=(now) x2=(now) y1="0" y2=(height) {}
         }
     }
 }
 
 /// Draws a version's bars, and a cross if it expires with no upgrade path.
-fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
+fn draw_stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
     let timeline = row.timeline;
     let starts =
         std::iter::once((Time::MIN, timeline.first)).chain(timeline.changes.iter().copied());
@@ -427,20 +436,20 @@ fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
     let y = top + (ROW - BAR) / 2;
     html! {
         @for ((start, stage), end) in starts.zip(ends) {
-            @let (left, right) = (scale.part(start.unix()), scale.part(end.unix()));
+            @let (left, right) = (scale.fraction(start.unix()), scale.fraction(end.unix()));
             @if right > left {
-                svg x=(percent(left)) y=(y) width=(percent(right - left)) height=(BAR) {
+                svg x=(format_percent(left)) y=(y) width=(format_percent(right - left)) height=(BAR) {
                     title { (stage_tooltip(timeline, stage, start, end)) }
                     @let cut = start > Time::MIN && start.unix() < scale.from;
                     @let since = if cut { " (began earlier)" } else { "" };
-                    (bar(class(stage), &format!("{}{since}", escape_name(stage.as_str()))))
+                    (draw_bar(stage_class(stage), &format!("{}{since}", escape_name(stage.as_str()))))
                 }
             }
         }
-        @if let Some(first) = row.stuck {
+        @if let Some(first) = row.missing_path {
             @let date = first.date.unwrap_or(row.now);
-            @if scale.has(date) {
-                text.cal-stuck x=(scale.across(date)) y=(top + ROW / 2 + 5) text-anchor="middle" {
+            @if scale.contains(date) {
+                text.cal-stuck x=(scale.x_position(date)) y=(top + ROW / 2 + 5) text-anchor="middle" {
                     title { (escape_name(timeline.version)) ": " (first.reason) }
                     "✕"
                 }
@@ -485,7 +494,7 @@ fn stage_tooltip(
 }
 
 /// Draws a labelled bar that fills its SVG viewport.
-fn bar(class: &str, word: &str) -> Markup {
+fn draw_bar(class: &str, word: &str) -> Markup {
     html! {
         rect class={ "cal-stage " (class) } width="100%" height="100%" rx="3" {}
         @if matches!(class, "preview" | "deprecated") {
@@ -495,7 +504,7 @@ fn bar(class: &str, word: &str) -> Markup {
     }
 }
 
-fn class(stage: CurrentClassification<'_>) -> &'static str {
+fn stage_class(stage: CurrentClassification<'_>) -> &'static str {
     match stage {
         CurrentClassification::Known(known) => known.as_str(),
         CurrentClassification::Unknown(_) => "other",
@@ -506,14 +515,14 @@ fn class(stage: CurrentClassification<'_>) -> &'static str {
 type Arrow = (String, usize, usize, String);
 
 /// Draws the upgrade paths, offsetting arrows that would overlap.
-fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
+fn draw_arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
     let middle = |index: usize| index * ROW + ROW / 2;
     let timelines = || {
         rows.iter()
             .enumerate()
             .filter_map(|(index, row)| match row {
-                TimelineRow::Life(row) => Some((index, row)),
+                TimelineRow::Version(row) => Some((index, row)),
                 _ => None,
             })
     };
@@ -526,11 +535,11 @@ fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut ends: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, row) in timelines() {
         let timeline = row.timeline;
-        let date = timeline.ends.unwrap_or(scale.now);
-        if !scale.has(date) {
+        let date = timeline.expiration.unwrap_or(scale.now);
+        if !scale.contains(date) {
             continue;
         }
-        let x = scale.across(date);
+        let x = scale.x_position(date);
         for target in &timeline.targets {
             if let Some(to) = places.get(&(row.part, timeline.image, target.version)) {
                 let tooltip = format!(
@@ -549,7 +558,7 @@ fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
             }
         }
     }
-    let now = scale.across(scale.now);
+    let now = scale.x_position(scale.now);
     html! {
         g.cal-arrows {
             @for ((x, from, to, tooltip), before) in &drawn {

@@ -12,9 +12,9 @@ use crate::gardener::matching::Matcher;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::StyledText;
 use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
-use crate::output::views::match_::explanations::{artifacts_by_region, pairs};
+use crate::output::views::match_::explanations::{artifacts_by_region, list_pairs};
 use crate::output::views::match_::{MatchStatus, MatchView};
-use crate::output::views::table::{Tables, names_of};
+use crate::output::views::table::{Tables, column_names};
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
 /// quickly.
@@ -101,7 +101,7 @@ impl AxisLabels {
             TableKind::Regions => (None, None),
         };
         Self {
-            names: names_of(column),
+            names: column_names(column),
             image,
             region,
             classification: column
@@ -158,7 +158,7 @@ pub(super) struct CellExplanations {
     unknown: Option<String>,
 }
 
-fn too_many(pairs: usize) -> String {
+fn describe_too_many_pairs(pairs: usize) -> String {
     format!(
         "The profile has {pairs} distinct combinations of machine type and version, too many to \
          explain on this page. Use `cpcap match --explain` instead."
@@ -191,9 +191,9 @@ impl CellExplanations {
         let mut architectures = Vec::new();
         let mut examples: Vec<usize> = Vec::new();
         let mut known = BTreeMap::new();
-        let count = pairs(view).count();
-        let unexplained = (count > MAX_EXPLAINED_PAIRS).then(|| too_many(count));
-        for pair in pairs(view) {
+        let count = list_pairs(view).count();
+        let unexplained = (count > MAX_EXPLAINED_PAIRS).then(|| describe_too_many_pairs(count));
+        for pair in list_pairs(view) {
             let machine = pair.machines()[0];
             if examples.last() != Some(&machine) {
                 examples.push(machine);
@@ -213,7 +213,7 @@ impl CellExplanations {
                 version_groups[*index] = column;
             }
             if unexplained.is_none() {
-                documents[group].push(shared.add(&pair.reasons(view)));
+                documents[group].push(shared.add(&pair.explain(view)));
             }
         }
         let mut reasons = Self {
@@ -239,14 +239,14 @@ impl CellExplanations {
             outcomes: Vec::new(),
             unknown,
         };
-        reasons.place(table, matcher);
-        reasons.look_up(view, &examples, &mut shared);
-        reasons.shared = shared.data();
+        reasons.index_axes(table, matcher);
+        reasons.look_up_artifacts(view, &examples, &mut shared);
+        reasons.shared = shared.into_documents();
         reasons
     }
 
     /// Finds the machine types of rows and the versions of columns.
-    fn place(&mut self, table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
+    fn index_axes(&mut self, table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
         let machines: BTreeMap<(&str, usize), usize> = matcher
             .machines()
             .iter()
@@ -278,7 +278,7 @@ impl CellExplanations {
     }
 
     /// Looks up artifacts for one representative of each machine type group.
-    fn look_up(
+    fn look_up_artifacts(
         &mut self,
         view: &MatchView<'_, '_, '_>,
         examples: &[usize],
@@ -304,7 +304,7 @@ impl CellExplanations {
                         OutcomeElement::Artifact(escape_line(&text).into_owned())
                     } else {
                         let text = format!("{} {text}", status.symbol());
-                        let index = shared.span(&StyledText::new(text, status.style()));
+                        let index = shared.intern_span(&StyledText::new(text, status.style()));
                         if status == MatchStatus::No {
                             self.lacking.insert(index);
                         }
@@ -321,7 +321,7 @@ impl CellExplanations {
             }
             self.artifacts.push(per_version);
         }
-        self.region_sets = sets.all;
+        self.region_sets = sets.values;
         let region_count = self.regions.len();
         let text = |set: &Vec<usize>| {
             if set.len() == region_count {

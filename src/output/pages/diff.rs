@@ -14,7 +14,7 @@ use crate::output::pages::{PageSection, calendar, render_page};
 use crate::output::views::diff::{
     CellChange, ChangeMatrix, ChangeReport, EntryMarker, ReportEntry, ReportStatus,
 };
-use crate::output::views::maintain::changes;
+use crate::output::views::maintain::render_calendar_changes;
 
 /// The maximum number of versions in all calendars. More would make the page slow to open.
 const MAX_DRAWN_VERSIONS: usize = 400;
@@ -28,15 +28,15 @@ pub(crate) enum ComparedInputs {
 
 /// The inputs and the reference time of a comparison.
 pub(crate) struct ComparisonInfo {
-    pub sides: ComparedInputs,
+    pub inputs: ComparedInputs,
     pub now: Time,
     /// Whether the time was set on the command line.
-    pub is_named: bool,
+    pub is_time_explicit: bool,
 }
 
 impl ComparisonInfo {
     fn subtitle(&self) -> String {
-        let inputs = match &self.sides {
+        let inputs = match &self.inputs {
             ComparedInputs::Git(range, paths) => {
                 let revisions = if range.contains("..") {
                     format!("the git revisions {}", quoted(range))
@@ -57,7 +57,7 @@ impl ComparisonInfo {
                 paths.join(" with ")
             }
         };
-        let origin = if self.is_named {
+        let origin = if self.is_time_explicit {
             "--now"
         } else {
             "current time"
@@ -68,7 +68,7 @@ impl ComparisonInfo {
 
 /// Renders the page. `calendars` has both revisions of each profile whose versions or dates change,
 /// `data` is embedded as JSON, and `quiet` omits the verdict and explanations.
-pub(crate) fn diff(
+pub(crate) fn render_diff_page(
     report: &ChangeReport,
     compared: &ComparisonInfo,
     calendars: Vec<[VersionCalendar<'_>; 2]>,
@@ -98,10 +98,10 @@ fn calendar_sections(
     mut calendars: Vec<[VersionCalendar<'_>; 2]>,
     quiet: bool,
 ) -> Vec<PageSection> {
-    let size = |[old, new]: &[VersionCalendar<'_>; 2]| old.lives.len() + new.lives.len();
+    let size = |[old, new]: &[VersionCalendar<'_>; 2]| old.timelines.len() + new.timelines.len();
     let complete = calendars.iter().map(size).sum::<usize>() <= MAX_DRAWN_VERSIONS;
     for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
-        calendar.keep(|timeline| timeline.fate.is_some());
+        calendar.retain_versions(|timeline| timeline.difference.is_some());
     }
     let (mut budget, mut drawn) = (MAX_DRAWN_VERSIONS, 0);
     let mut sections = Vec::new();
@@ -114,12 +114,12 @@ fn calendar_sections(
                 } @else if !quiet {
                     p.remark { "Only components with a changed version or date are shown." }
                 }
-                (calendar::before_and_after(revisions, drawn))
+                (calendar::draw_revisions(revisions, drawn))
             } @else {
                 p.remark { "There are too many changed versions to draw." }
             }
             h3 { "Changed versions" }
-            (changes(revisions).html())
+            (render_calendar_changes(revisions).html())
         };
         if is_drawn {
             budget -= size(revisions);

@@ -18,7 +18,11 @@ const MAX_FINDINGS: usize = 500;
 const WIDTH: usize = 100;
 
 /// Lists findings, most severe first. `hidden` counts the suppressed and filtered ones.
-pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sources) -> Markup {
+pub(super) fn render_findings(
+    findings: &[&Finding],
+    hidden: FilteredCounts,
+    sources: &Sources,
+) -> Markup {
     if findings.is_empty() {
         return match &describe_hidden(hidden)[..] {
             [] => html! { p { "No findings." } },
@@ -41,13 +45,13 @@ pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sour
         ul.findings {
             @for group in &groups {
                 li {
-                    (entry(group.first, sources, &mut renderer))
+                    (render_finding(group.first, sources, &mut renderer))
                     @if !group.others.is_empty() {
                         details {
                             summary { (group.others.len()) " more like this" }
                             ul.findings {
                                 @for other in &group.others {
-                                    li { (entry(other, sources, &mut renderer)) }
+                                    li { (render_finding(other, sources, &mut renderer)) }
                                 }
                             }
                         }
@@ -61,41 +65,45 @@ pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sour
     }
 }
 
-fn entry(finding: &Finding, sources: &Sources, renderer: &mut ExcerptRenderer<'_>) -> Markup {
+fn render_finding(
+    finding: &Finding,
+    sources: &Sources,
+    renderer: &mut ExcerptRenderer<'_>,
+) -> Markup {
     let (labels, far) = partition_labels(finding, sources);
     let field = finding.field.to_string();
     html! {
         p {
-            strong class=(color(finding.severity)) { (finding.severity.as_str()) }
+            strong class=(severity_classes(finding.severity)) { (finding.severity.as_str()) }
             " "
             @if !field.is_empty() { code { (escape_prose(&field)) } ": " }
             (render_message(&finding.display_message()))
         }
-        @if let Some(lines) = renderer.lines(finding.place, &labels) {
+        @if let Some(lines) = renderer.render_lines(finding.place, &labels) {
             pre.scroll tabindex="0" { (lines) }
         }
         @for label in far {
             details.in1 {
                 summary { (render_message(&label.text)) }
-                @if let Some(lines) = renderer.lines(label.place, &[]) {
+                @if let Some(lines) = renderer.render_lines(label.place, &[]) {
                     pre.scroll tabindex="0" { (lines) }
                 }
             }
         }
         @if let Some(help) = &finding.help { p.in1 { "help: " (render_message(help)) } }
-        p.in1.dim { (rule(finding.rule)) }
+        p.in1.dim { (link_rule(finding.rule)) }
     }
 }
 
 /// Links to a rule's documentation, or shows the command that prints it.
-fn rule(name: &str) -> Markup {
+fn link_rule(name: &str) -> Markup {
     match crate::docs_url(name) {
         Some(url) => html! { a href=(url) { (name) } },
         None => html! { code { "cpcap explain " (name) } },
     }
 }
 
-fn color(severity: Severity) -> &'static str {
+fn severity_classes(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "bold red",
         Severity::Warning => "bold yellow",

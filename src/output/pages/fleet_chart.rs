@@ -32,7 +32,7 @@ struct Period {
 }
 
 /// Draws the chart from the updates of each Shoot. `start` is the time of the first window.
-pub(super) fn draw(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> Markup {
+pub(super) fn draw_chart(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> Markup {
     let (periods, weeks) = count_by_period(shoots, start);
     let total = |period: &Period| period.counts.iter().sum::<usize>();
     let Some(highest) = periods

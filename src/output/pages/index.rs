@@ -18,7 +18,7 @@ use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
 use crate::ops::maintain::VersionCalendar;
 use crate::output::html::render_message;
 use crate::output::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
-use crate::output::pages::{PageSection, calendar, findings, profiles, render_page};
+use crate::output::pages::{PageSection, calendar, findings, render_page, render_profiles_page};
 
 /// The file name of the index page.
 pub(crate) const INDEX: &str = "index.html";
@@ -54,24 +54,28 @@ pub(crate) struct SiteContents<'r, 't> {
 /// A profile's status, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum ProfileStatus {
-    Refused,
-    NotKnown,
+    Rejected,
+    Unknown,
     Risky,
     Clean,
 }
 
 impl ProfileStatus {
-    const ALL: [Self; 4] = [Self::Refused, Self::NotKnown, Self::Risky, Self::Clean];
+    const ALL: [Self; 4] = [Self::Rejected, Self::Unknown, Self::Risky, Self::Clean];
 
     /// `shown` holds the displayed findings, whose severity the configuration may have raised.
-    fn of(entry: &ReportedProfile<'_, '_>, verdict: &LintVerdict, shown: &[&Finding]) -> Self {
+    fn for_profile(
+        entry: &ReportedProfile<'_, '_>,
+        verdict: &LintVerdict,
+        shown: &[&Finding],
+    ) -> Self {
         // A document that kubectl cannot parse never reaches the API server.
         if !entry.item.document.readable() {
-            Self::NotKnown
+            Self::Unknown
         } else if verdict.refused {
-            Self::Refused
+            Self::Rejected
         } else if !entry.unknown.is_empty() {
-            Self::NotKnown
+            Self::Unknown
         } else if verdict.doubtful
             || shown
                 .iter()
@@ -85,8 +89,8 @@ impl ProfileStatus {
 
     fn draw(self) -> Markup {
         let (class, text) = match self {
-            Self::Refused => ("bold red", "✗ rejected"),
-            Self::NotKnown => ("bold", "? unknown"),
+            Self::Rejected => ("bold red", "✗ rejected"),
+            Self::Unknown => ("bold", "? unknown"),
             Self::Risky => ("bold yellow", "! risky"),
             Self::Clean => ("bold green", "✓ clean"),
         };
@@ -95,8 +99,8 @@ impl ProfileStatus {
 
     fn meaning(self) -> &'static str {
         match self {
-            Self::Refused => "The API server would reject the profile.",
-            Self::NotKnown => {
+            Self::Rejected => "The API server would reject the profile.",
+            Self::Unknown => {
                 "The profile could not be fully validated, so the API server may reject it."
             }
             Self::Risky => {
@@ -110,7 +114,7 @@ impl ProfileStatus {
 }
 
 /// Returns the HTML of every page, by file name.
-pub(crate) fn report(
+pub(crate) fn render_site(
     contents: SiteContents<'_, '_>,
     sources: &Sources,
     options: ProfilePageOptions<'_>,
@@ -137,10 +141,10 @@ pub(crate) fn report(
         for position in &verdict.findings {
             others[*position] = None;
         }
-        let status = ProfileStatus::of(&entry, verdict, &shown);
+        let status = ProfileStatus::for_profile(&entry, verdict, &shown);
         let lead = findings::summarize_counts(&shown, verdict.hidden);
         let hides_warnings = outcome.summary.not_shown.warnings > 0;
-        let markup = row(
+        let markup = render_row(
             status,
             &entry,
             &shown,
@@ -154,33 +158,33 @@ pub(crate) fn report(
             @if !entry.unknown.is_empty() {
                 ul { @for reason in &entry.unknown { li { (render_message(reason)) } } }
             }
-            (findings::list(&shown, verdict.hidden, sources))
+            (findings::render_findings(&shown, verdict.hidden, sources))
         };
         let section = PageSection::new("findings", "Findings", body);
         let profile_uses = uses.of(entry.item);
         let calendar = entry.calendar.map(|timeline| {
-            let body = calendar::draw(&timeline, profile_uses, 0, false);
+            let body = calendar::render_calendar(&timeline, profile_uses, 0, false);
             PageSection::new("calendar", "Calendar", body)
         });
         let start = PageFrame {
-            up: Some((INDEX, "All profiles")),
+            parent: Some((INDEX, "All profiles")),
             lead,
             sections: vec![section],
-            last: calendar.into_iter().collect(),
+            closing_sections: calendar.into_iter().collect(),
         };
-        files.insert(file, profiles(vec![entry.page], start, options));
+        files.insert(file, render_profiles_page(vec![entry.page], start, options));
     }
     // Worst status first, then by name in natural order.
     rows.sort_by(|(a, name, _), (b, other, _)| {
         a.cmp(b).then_with(|| compare_naturally(name, other))
     });
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
-    let index = index(&rows, &others, outcome, unread, sources, options.now);
+    let index = render_index(&rows, &others, outcome, unread, sources, options.now);
     files.insert(INDEX.to_owned(), index);
     files
 }
 
-fn row(
+fn render_row(
     status: ProfileStatus,
     entry: &ReportedProfile<'_, '_>,
     shown: &[&Finding],
@@ -207,7 +211,7 @@ fn row(
             th scope="row" { a href=(file) { (escape_line(page.name())) } }
             td.state {
                 (status.draw())
-                @if status == ProfileStatus::NotKnown {
+                @if status == ProfileStatus::Unknown {
                     @for reason in &entry.unknown { " " small { (render_message(reason)) } }
                 }
                 @if !hidden_notes.is_empty() { " " small { (hidden_notes.join(", ")) } }
@@ -228,7 +232,7 @@ fn row(
     }
 }
 
-fn index(
+fn render_index(
     rows: &[(ProfileStatus, String, Markup)],
     others: &[&Finding],
     outcome: &LintOutcome,
@@ -272,7 +276,7 @@ fn index(
     }
     sections.push(PageSection::new("profiles", "Profiles", body));
     if !others.is_empty() {
-        let body = findings::list(others, FilteredCounts::default(), sources);
+        let body = findings::render_findings(others, FilteredCounts::default(), sources);
         sections.push(PageSection::new("others", "Other findings", body));
     }
     let all_findings: Vec<&Finding> = outcome.findings.iter().collect();

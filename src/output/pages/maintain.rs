@@ -28,7 +28,7 @@ pub(crate) struct MaintainPageOptions<'a> {
 }
 
 /// Renders the page.
-pub(crate) fn maintain(
+pub(crate) fn render_maintain_page(
     json: &MaintainJson<'_>,
     calendars: &[VersionCalendar<'_>],
     uses: &UsageIndex<'_>,
@@ -48,7 +48,7 @@ pub(crate) fn maintain(
         let updates: Vec<_> = report.shoots.iter().map(list_updates).collect();
         let body = html! {
             div.headline { (summary.headline().html()) }
-            (fleet_chart::draw(&updates, now))
+            (fleet_chart::draw_chart(&updates, now))
             (summary.tables(false).quiet(quiet).html())
         };
         sections.push(PageSection::new("summary", "Summary", body));
@@ -58,7 +58,7 @@ pub(crate) fn maintain(
         sections.push(PageSection::new("projects", "Projects", body));
     }
     if options.lists_shoots && !report.shoots.is_empty() {
-        let body = shoots(&report.shoots, explain, quiet);
+        let body = render_shoots(&report.shoots, explain, quiet);
         sections.push(PageSection::new("shoots", "Shoots", body));
     }
     for (number, timeline) in calendars.iter().enumerate() {
@@ -70,7 +70,7 @@ pub(crate) fn maintain(
         } else {
             ("calendar".to_owned(), "Calendar".to_owned())
         };
-        let body = calendar::draw(timeline, profile_uses, number, explain);
+        let body = calendar::render_calendar(timeline, profile_uses, number, explain);
         sections.push(PageSection::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
@@ -93,17 +93,21 @@ pub(crate) fn maintain(
         ),
     };
     let lead = match calendars {
-        [only] => format!("{}. {}.", only.profile.title(), only.profile.times()),
+        [only] => format!(
+            "{}. {}.",
+            only.profile.title(),
+            only.profile.describe_range()
+        ),
         _ => format!("As of {now}."),
     };
     render_page(&title, &lead, None, &sections, json)
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
-fn shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
+fn render_shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
     let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> = forecasts
         .iter()
-        .map(|shoot| (shoot.worst(), shoot))
+        .map(|shoot| (shoot.worst_outcome(), shoot))
         .collect();
     sorted.sort_by(|(a, left), (b, right)| {
         let [left, right] =

@@ -8,13 +8,14 @@ use crate::ops::table::{
     ArtifactAvailability, CellValue, FlavorText, ProfileTable, TableColumn, TableKind, TableRow,
 };
 use crate::output::Document;
-use crate::output::html::prose;
+use crate::output::html::render_prose;
 use crate::output::views::table::{
-    CellTone, TableNotation, cell_tone, group_of, label_lines, listed_names, notes,
+    CellTone, TableNotation, cell_tone, column_group, label_lines, list_flavor_labels,
+    list_footnotes,
 };
 
 /// Renders a table with its caption and legend. `position` is its index on the page.
-pub(super) fn draw(
+pub(super) fn render_matrix(
     profile_table: &ProfileTable<'_>,
     position: usize,
     notation: &TableNotation,
@@ -25,17 +26,21 @@ pub(super) fn draw(
         notation
             .legend(profile_table)
             .into_iter()
-            .chain(notes(profile_table)),
+            .chain(list_footnotes(profile_table)),
     );
     html! {
         div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
-            (table(profile_table, position, notation))
+            (render_table(profile_table, position, notation))
         }
         @if !quiet { div.legend { (legend.html()) } }
     }
 }
 
-fn table(profile_table: &ProfileTable<'_>, position: usize, notation: &TableNotation) -> Markup {
+fn render_table(
+    profile_table: &ProfileTable<'_>,
+    position: usize,
+    notation: &TableNotation,
+) -> Markup {
     let second = TableNotation::second_row_heading(profile_table).or_else(|| {
         let known = profile_table
             .rows
@@ -49,10 +54,10 @@ fn table(profile_table: &ProfileTable<'_>, position: usize, notation: &TableNota
         .collect();
     let grouped = !matches!(profile_table.kind, TableKind::Images | TableKind::Regions);
     let depth = if grouped { "2" } else { "1" };
-    let mut listed = listed_names(profile_table).into_iter();
+    let mut listed = list_flavor_labels(profile_table).into_iter();
     html! {
-        table.sheet data-sheet=(position) data-kind=(kind(profile_table.kind)) {
-            caption { (prose(&notation.subtitle(profile_table))) }
+        table.sheet data-sheet=(position) data-kind=(kind_code(profile_table.kind)) {
+            caption { (render_prose(&notation.subtitle(profile_table))) }
             thead {
                 tr {
                     th.corner scope="col" rowspan=(depth) { (TableNotation::row_heading(profile_table)) }
@@ -61,26 +66,26 @@ fn table(profile_table: &ProfileTable<'_>, position: usize, notation: &TableNota
                     @if grouped {
                         @for group in &groups {
                             th.group scope="colgroup" colspan=(group.len()) {
-                                (prose(&group_of(&group[0])))
+                                (render_prose(&column_group(&group[0])))
                             }
                         }
                     } @else {
-                        @for column in 0..profile_table.columns.len() { (heading(profile_table, notation, column)) }
+                        @for column in 0..profile_table.columns.len() { (render_column_heading(profile_table, notation, column)) }
                     }
                 }
                 @if grouped {
-                    tr { @for column in 0..profile_table.columns.len() { (heading(profile_table, notation, column)) } }
+                    tr { @for column in 0..profile_table.columns.len() { (render_column_heading(profile_table, notation, column)) } }
                 }
             }
             tbody {
                 @for (index, row) in profile_table.rows.iter().enumerate() {
                     tr {
-                        (row_heading(notation, row, profile_table.distinctions.rows.get(index)))
+                        (render_row_heading(notation, row, profile_table.distinctions.rows.get(index)))
                         @if second.is_some() {
                             td.arch { (second_cell(row, listed.next())) }
                         }
-                        (count(count_of_row(profile_table, row)))
-                        @for column in 0..profile_table.columns.len() { (cell(profile_table, notation, row, column)) }
+                        (render_count(count_row_matches(profile_table, row)))
+                        @for column in 0..profile_table.columns.len() { (render_cell(profile_table, notation, row, column)) }
                     }
                 }
             }
@@ -89,7 +94,7 @@ fn table(profile_table: &ProfileTable<'_>, position: usize, notation: &TableNota
                     th scope="row" { (totals_heading(profile_table.kind)) }
                     @if second.is_some() { td {} }
                     td.count {}
-                    @for column in &profile_table.columns { (count(count_of_column(profile_table, column))) }
+                    @for column in &profile_table.columns { (render_count(count_column_matches(profile_table, column))) }
                 }
             }
         }
@@ -111,22 +116,26 @@ fn flavor_label(table: &ProfileTable<'_>, column: usize, flavor: usize) -> Optio
     })
 }
 
-fn heading(table: &ProfileTable<'_>, notation: &TableNotation, index: usize) -> Markup {
+fn render_column_heading(
+    table: &ProfileTable<'_>,
+    notation: &TableNotation,
+    index: usize,
+) -> Markup {
     let column = &table.columns[index];
     let label = column
         .flavor
         .and_then(|(flavor, _)| flavor_label(table, index, flavor));
     let names = match table.kind {
-        TableKind::Images => vec![group_of(column)],
+        TableKind::Images => vec![column_group(column)],
         TableKind::Regions => notation.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => notation.names(column),
     };
     html! {
         th scope="col" {
-            span.names { (prose(&names.join(" "))) }
+            span.names { (render_prose(&names.join(" "))) }
             @if let Some(classification) = TableNotation::classification(column) {
-                " " small class=(note_class(column.classification)) { (prose(&classification)) }
+                " " small class=(note_class(column.classification)) { (render_prose(&classification)) }
             }
             @if let Some(label) = label { " " (label) }
             @if let Some(flavor) = TableNotation::flavor(column) { " " small { (flavor) } }
@@ -134,7 +143,7 @@ fn heading(table: &ProfileTable<'_>, notation: &TableNotation, index: usize) -> 
     }
 }
 
-fn row_heading(
+fn render_row_heading(
     notation: &TableNotation,
     row: &TableRow<'_>,
     capabilities: Option<&FlavorText<'_>>,
@@ -144,12 +153,12 @@ fn row_heading(
     html! {
         th scope="row" {
             @if let Some(listed) = &row.listed {
-                span.of { (prose(&escape_name(listed.image))) } " "
+                span.of { (render_prose(&escape_name(listed.image))) } " "
             }
-            span.names { (prose(&notation.row_names(row))) }
+            span.names { (render_prose(&notation.row_names(row))) }
             @if !note.is_empty() {
                 @let classification = row.listed.as_ref().map(|listed| listed.classification);
-                " " small class=(note_class(classification)) { (prose(&note)) }
+                " " small class=(note_class(classification)) { (render_prose(&note)) }
             }
             @if let Some(label) = label.filter(|label| !label.is_empty()) {
                 " " small.capabilities { (label) }
@@ -170,12 +179,12 @@ fn note_class(classification: Option<CurrentClassification<'_>>) -> &'static str
 
 fn second_cell(row: &TableRow<'_>, listed: Option<String>) -> Markup {
     match listed {
-        Some(text) => prose(&text),
-        None => prose(&escape_name(row.architecture.unwrap_or("unknown"))),
+        Some(text) => render_prose(&text),
+        None => render_prose(&escape_name(row.architecture.unwrap_or("unknown"))),
     }
 }
 
-fn cell(
+fn render_cell(
     table: &ProfileTable<'_>,
     notation: &TableNotation,
     row: &TableRow<'_>,
@@ -228,7 +237,7 @@ fn totals_heading(kind: TableKind) -> &'static str {
     }
 }
 
-fn count_of_row(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
+fn count_row_matches(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
     let columns = table.columns.iter().map(|column| {
         (
             column.names.len().max(1),
@@ -238,7 +247,7 @@ fn count_of_row(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) 
     sum_matches(columns)
 }
 
-fn count_of_column(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
+fn count_column_matches(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
     let rows = table
         .rows
         .iter()
@@ -254,14 +263,14 @@ fn sum_matches(groups: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
 }
 
 /// Renders `6 of 8`, highlighting zero.
-fn count((matching, total): (usize, usize)) -> Markup {
+fn render_count((matching, total): (usize, usize)) -> Markup {
     html! {
         td class=(if matching == 0 { "count none" } else { "count" }) { (matching) " of " (total) }
     }
 }
 
 /// Returns the table kind's name in JSON.
-fn kind(kind: TableKind) -> &'static str {
+fn kind_code(kind: TableKind) -> &'static str {
     match kind {
         TableKind::Versions => "versions",
         TableKind::Flavors => "flavors",

@@ -20,10 +20,10 @@ use sha2::{Digest, Sha256};
 use crate::base::sanitize::escape_line;
 use crate::output::html::render_message;
 
-pub(crate) use diff::{ComparedInputs, ComparisonInfo, diff};
-pub(crate) use index::{ReportedProfile, SiteContents, report};
-pub(crate) use maintain::{MaintainPageOptions, maintain};
-pub(crate) use profile::{PageFrame, ProfilePage, ProfilePageOptions, profiles};
+pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
+pub(crate) use index::{ReportedProfile, SiteContents, render_site};
+pub(crate) use maintain::{MaintainPageOptions, render_maintain_page};
+pub(crate) use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_page};
 
 const STYLE: &str = concat!(
     include_str!("page.css"),

@@ -14,7 +14,7 @@ use crate::gardener::matching::{QueriedSide, ResolvedQuery};
 use crate::ops::table::{
     self, CellValue, ProfileTable, TableError, TableFilters, TableKind, TableSubject,
 };
-use crate::output::html::prose;
+use crate::output::html::render_prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::views::match_::{MatchQuery, MatchView};
@@ -36,21 +36,21 @@ pub(crate) struct ProfilePage<'t> {
     name: String,
     place: String,
     tables: Vec<(TableKind, Result<ProfileTable<'t>, TableError>)>,
-    reasons: Option<CellExplanations>,
+    explanations: Option<CellExplanations>,
     /// The reason why there are no tables.
-    untold: Option<String>,
+    error: Option<String>,
 }
 
 /// Additional content around the tables.
 #[derive(Default)]
 pub(crate) struct PageFrame {
     /// The URL and label of the parent page.
-    pub up: Option<(&'static str, &'static str)>,
+    pub parent: Option<(&'static str, &'static str)>,
     /// A prefix for the subtitle.
     pub lead: String,
     pub sections: Vec<PageSection>,
     /// The sections after the tables.
-    pub last: Vec<PageSection>,
+    pub closing_sections: Vec<PageSection>,
 }
 
 impl<'t> ProfilePage<'t> {
@@ -80,7 +80,7 @@ impl<'t> ProfilePage<'t> {
             .as_ref()
             .ok()
             .filter(|_| has_explanations(options.kind));
-        let reasons = explained.map(|first| reasons(profile, written, first));
+        let reasons = explained.map(|first| explain_cells(profile, written, first));
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
         let place = format_document(subject.file, subject.document);
@@ -88,8 +88,8 @@ impl<'t> ProfilePage<'t> {
             name: subject.name.to_string(),
             place,
             tables,
-            reasons,
-            untold: None,
+            explanations: reasons,
+            error: None,
         }
     }
 
@@ -99,8 +99,8 @@ impl<'t> ProfilePage<'t> {
             name: subject.name.to_string(),
             place: format_document(subject.file, subject.document),
             tables: Vec::new(),
-            reasons: None,
-            untold: Some(reason),
+            explanations: None,
+            error: Some(reason),
         }
     }
 
@@ -135,7 +135,7 @@ impl<'t> ProfilePage<'t> {
 }
 
 /// Runs `match` on the whole profile to explain each cell.
-fn reasons<'t>(
+fn explain_cells<'t>(
     profile: &EffectiveProfile<'t>,
     written: &CloudProfile<'t>,
     table: &ProfileTable<'_>,
@@ -164,7 +164,7 @@ fn reasons<'t>(
 }
 
 /// Renders one page for one or more profiles.
-pub(crate) fn profiles(
+pub(crate) fn render_profiles_page(
     pages: Vec<ProfilePage<'_>>,
     frame: PageFrame,
     options: ProfilePageOptions<'_>,
@@ -192,27 +192,28 @@ pub(crate) fn profiles(
     let mut listed = Vec::new();
     for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();
-        let mut reasons = page.reasons;
-        if let Some(reason) = page.untold {
-            let body = html! { p { (prose(&escape_line(&reason))) } };
+        let mut reasons = page.explanations;
+        if let Some(reason) = page.error {
+            let body = html! { p { (render_prose(&escape_line(&reason))) } };
             sections.push(PageSection::new("tables", "Tables", body));
         }
         for (kind, table) in page.tables {
             let id = match number {
-                0 => slug(kind).to_owned(),
-                number => format!("{}-{}", slug(kind), number + 1),
+                0 => table_slug(kind).to_owned(),
+                number => format!("{}-{}", table_slug(kind), number + 1),
             };
-            links.push((id.clone(), heading(kind)));
+            links.push((id.clone(), table_heading(kind)));
             let heading = if several {
-                format!("{}: {}", page.name, heading(kind))
+                format!("{}: {}", page.name, table_heading(kind))
             } else {
-                heading(kind).to_owned()
+                table_heading(kind).to_owned()
             };
             let body = match table {
                 Ok(mut profile_table) => {
                     let index = tables.len();
                     all_reasons.extend(reasons.take().map(|reasons| (index, reasons)));
-                    let body = matrix::draw(&profile_table, index, &notation, options.quiet);
+                    let body =
+                        matrix::render_matrix(&profile_table, index, &notation, options.quiet);
                     for row in &mut profile_table.rows {
                         if let Some(listed) = &mut row.listed {
                             listed.artifacts.clear();
@@ -222,7 +223,7 @@ pub(crate) fn profiles(
                     body
                 }
                 Err(error) => {
-                    html! { p { (prose(&escape_line(&error.to_string()))) } }
+                    html! { p { (render_prose(&escape_line(&error.to_string()))) } }
                 }
             };
             let section = PageSection::new(id, heading, body);
@@ -231,23 +232,23 @@ pub(crate) fn profiles(
         listed.push((page.name, page.place, links));
     }
     if several {
-        let body = overview(&listed);
+        let body = render_overview(&listed);
         sections.insert(0, PageSection::new("profiles", "Profiles", body));
     }
-    sections.extend(frame.last);
+    sections.extend(frame.closing_sections);
     let data = PageData {
         shown: tables.iter().map(TableLabels::new).collect(),
         tables: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
-    render_page(&title, &lead, frame.up, &sections, &data)
+    render_page(&title, &lead, frame.parent, &sections, &data)
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.
 type ProfileLinks = (String, String, Vec<(String, &'static str)>);
 
 /// Renders the list of profiles, with links to their tables.
-fn overview(profiles: &[ProfileLinks]) -> Markup {
+fn render_overview(profiles: &[ProfileLinks]) -> Markup {
     html! {
         div.scroll.sheet-box tabindex="0" {
             table.plain {
@@ -273,7 +274,7 @@ fn overview(profiles: &[ProfileLinks]) -> Markup {
     }
 }
 
-fn heading(kind: TableKind) -> &'static str {
+fn table_heading(kind: TableKind) -> &'static str {
     match kind {
         TableKind::Versions => "Machine types by image version",
         TableKind::Flavors => "Machine types by flavor",
@@ -284,7 +285,7 @@ fn heading(kind: TableKind) -> &'static str {
     }
 }
 
-fn slug(kind: TableKind) -> &'static str {
+fn table_slug(kind: TableKind) -> &'static str {
     match kind {
         TableKind::Versions => "versions",
         TableKind::Flavors => "flavors",

@@ -21,7 +21,7 @@ const MANIFEST: &str = "manifest";
 /// Returns the name and a one-line description of each schema.
 #[must_use]
 pub fn names() -> Vec<(String, String)> {
-    let kinds = kinds().map(|kind| {
+    let kinds = root_kinds().map(|kind| {
         (
             kind.to_lowercase(),
             format!("Editor schema for {kind} manifests"),
@@ -50,10 +50,10 @@ pub fn find(name: &str) -> Option<Json> {
             description.to_owned(),
             schema.manifest(),
         )
-    } else if let Some(kind) = kinds().find(|kind| kind.to_lowercase() == name) {
+    } else if let Some(kind) = root_kinds().find(|kind| kind.to_lowercase() == name) {
         (
             kind.to_owned(),
-            descriptions::kind(kind).to_owned(),
+            descriptions::describe_kind(kind).to_owned(),
             schema.kind(kind),
         )
     } else {
@@ -67,7 +67,7 @@ pub fn find(name: &str) -> Option<Json> {
             description.to_owned(),
             json!([
                 schema.config(config),
-                header(config.api_version, config.kind)
+                header_schema(config.api_version, config.kind)
             ]),
         )
     };
@@ -81,7 +81,7 @@ pub fn find(name: &str) -> Option<Json> {
 }
 
 /// Returns the top-level kinds, excluding List kinds.
-fn kinds() -> impl Iterator<Item = &'static str> {
+fn root_kinds() -> impl Iterator<Item = &'static str> {
     ROOTS
         .iter()
         .map(|(kind, _)| *kind)
@@ -153,13 +153,13 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
 /// Returns the description of a field.
 #[must_use]
 pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
-    descriptions::field(api_type.name, field)
+    descriptions::describe_field(api_type.name, field)
 }
 
 /// Returns the allowed values of an enumerated field.
 #[must_use]
 pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
-    descriptions::values(api_type.name, field).unwrap_or_default()
+    descriptions::allowed_values(api_type.name, field).unwrap_or_default()
 }
 
 /// The namespace of a type name. Different providers reuse the same names.
@@ -195,7 +195,7 @@ impl SchemaBuilder {
         };
         let mut schemas = vec![
             self.object(TypeNamespace::Core, api_type),
-            header(API_VERSION, kind),
+            header_schema(API_VERSION, kind),
         ];
         // Only profiles have their `providerConfig` checked. A NamespacedCloudProfile gets its
         // provider type from its parent, so it cannot be required to match.
@@ -256,7 +256,7 @@ impl SchemaBuilder {
     fn provider_parts(&mut self, has_type: bool) -> Vec<Json> {
         let parts = config_kinds().filter(|config| config.kind == CONFIG_KIND);
         let build = |config: ConfigKind| {
-            let header = header(config.api_version, config.kind);
+            let header = header_schema(config.api_version, config.kind);
             let spec = if has_type {
                 json!({
                     "properties": {"type": {"const": config.extension}, "providerConfig": header},
@@ -283,14 +283,14 @@ impl SchemaBuilder {
                 let body = self.kind(kind);
                 self.definitions.insert(
                     (*kind).to_owned(),
-                    json!({"description": descriptions::kind(kind), "allOf": body}),
+                    json!({"description": descriptions::describe_kind(kind), "allOf": body}),
                 );
-                reference(kind)
+                reference_schema(kind)
             };
-            schemas.push(json!({"if": header(API_VERSION, kind), "then": then}));
+            schemas.push(json!({"if": header_schema(API_VERSION, kind), "then": then}));
         }
         let items = json!({"properties": {"items": {"items": {"$ref": "#"}}}});
-        schemas.push(json!({"if": header("v1", "List"), "then": items}));
+        schemas.push(json!({"if": header_schema("v1", "List"), "then": items}));
         Json::Array(schemas)
     }
 
@@ -302,7 +302,7 @@ impl SchemaBuilder {
             self.definitions.insert(name.clone(), Json::Null);
             let fields = api_type.fields.iter().map(|field| {
                 let mut schema = self.shape(owner, &field.shape);
-                if let Some(values) = descriptions::values(api_type.name, field.name) {
+                if let Some(values) = descriptions::allowed_values(api_type.name, field.name) {
                     // The enum only drives completion. Decoding accepts other values, and `cpcap
                     // lint` reports them.
                     let suggest = |schema: &Json| json!({"anyOf": [{"enum": values}, schema]});
@@ -314,7 +314,7 @@ impl SchemaBuilder {
                         _ => schema = suggest(&schema),
                     }
                 }
-                if let Some(text) = descriptions::field(api_type.name, field.name) {
+                if let Some(text) = descriptions::describe_field(api_type.name, field.name) {
                     schema["description"] = json!(text);
                 }
                 (field.name.to_owned(), schema)
@@ -326,7 +326,7 @@ impl SchemaBuilder {
             }
             self.definitions.insert(name.clone(), object);
         }
-        reference(&name)
+        reference_schema(&name)
     }
 
     /// Converts a field type. Every field accepts null, which means unset.
@@ -380,12 +380,12 @@ const QUANTITY: &str = concat!(
 const TIME: &str = r"^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{1,2}:[0-9]{2}:[0-9]{2}([.,][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$";
 const DURATION: &str = r"^[+-]?(0|(([0-9]+\.?[0-9]*|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$";
 
-fn reference(name: &str) -> Json {
+fn reference_schema(name: &str) -> Json {
     json!({"$ref": format!("#/$defs/{name}")})
 }
 
 /// Returns a schema that requires the given `apiVersion` and `kind`.
-fn header(api_version: &str, kind: &str) -> Json {
+fn header_schema(api_version: &str, kind: &str) -> Json {
     json!({
         "type": "object",
         "properties": {"apiVersion": {"const": api_version}, "kind": {"const": kind}},
@@ -399,7 +399,9 @@ pub use self::provider_config_type as part;
 
 #[cfg(test)]
 mod tests {
-    use super::{SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, kinds, names};
+    use super::{
+        SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, names, root_kinds,
+    };
     use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
@@ -441,7 +443,7 @@ mod tests {
                 .map(|field| (api_type.name, field.name))
         });
         let silent: Vec<_> = fields
-            .filter(|(type_name, field)| descriptions::field(type_name, field).is_none())
+            .filter(|(type_name, field)| descriptions::describe_field(type_name, field).is_none())
             .collect();
         assert!(silent.is_empty(), "{silent:?}");
     }
@@ -449,14 +451,14 @@ mod tests {
     #[test]
     fn every_description_has_its_field() {
         let mut types = Vec::new();
-        kinds().for_each(|kind| below(root(kind).expect("a kind"), &mut types));
+        root_kinds().for_each(|kind| below(root(kind).expect("a kind"), &mut types));
         types.extend(
             ["metadata", "status"]
                 .iter()
                 .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
         );
         config_kinds().for_each(|config| below(config.api_type, &mut types));
-        for (type_name, field) in descriptions::all() {
+        for (type_name, field) in descriptions::described_fields() {
             let found = types.iter().any(|known| {
                 (known.name == type_name || type_name == "*") && known.field(field).is_some()
             });

@@ -21,7 +21,7 @@ use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 pub const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum number of machine types listed per flavor.
-const NAMED: usize = 20;
+const MAX_MACHINE_TYPES: usize = 20;
 
 /// The output of `cpcap add --format json`. With `--all-profiles`, it is an array of these.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -272,7 +272,7 @@ impl<'a> AddReport<'a> {
             self.profile.place.file,
             self.line
         ));
-        out.wrapped(0, self.summary(addition.entry.what, related));
+        out.wrapped(0, self.describe_summary(addition.entry.what, related));
         let rejected: Vec<String> = addition
             .diff
             .refused
@@ -327,7 +327,7 @@ impl<'a> AddReport<'a> {
         out
     }
 
-    fn summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
+    fn describe_summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
         let mut text = format!(
             "The new version is classified as `{}`.",
             self.classification
@@ -385,7 +385,10 @@ impl<'a> AddReport<'a> {
                 (true, [label]) => label.clone(),
                 (true, several) => format!("ambiguous: {}", several.join(" | ")),
             };
-            table.row([flavor, join_truncated(group.machine_types, NAMED, NAMED)]);
+            table.row([
+                flavor,
+                join_truncated(group.machine_types, MAX_MACHINE_TYPES, MAX_MACHINE_TYPES),
+            ]);
         }
         table
     }

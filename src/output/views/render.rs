@@ -10,7 +10,7 @@ use crate::output::findings::rendered::name;
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// Renders the differences as a tree.
-pub(crate) fn document(rendered: &RenderedProfile<'_, '_>, sources: &Sources) -> Document {
+pub(crate) fn render_overrides(rendered: &RenderedProfile<'_, '_>, sources: &Sources) -> Document {
     let mut writer = OverrideWriter::default();
     let changes = rendered.changes();
     writer.out.line([name(rendered.item, sources)]);
@@ -48,7 +48,7 @@ enum OverrideMarker {
     Added,
     Changed,
     Replaced,
-    Lost,
+    Dropped,
     Same,
 }
 
@@ -63,7 +63,7 @@ impl OverrideWriter {
             OverrideMarker::Added => ("+", TextStyle::new(Color::Green)),
             OverrideMarker::Changed => ("~", TextStyle::new(Color::Yellow)),
             OverrideMarker::Replaced => ("!", TextStyle::new(Color::Yellow).bold()),
-            OverrideMarker::Lost => ("-", TextStyle::new(Color::Red)),
+            OverrideMarker::Dropped => ("-", TextStyle::new(Color::Red)),
             OverrideMarker::Same => ("=", TextStyle::DIMMED),
         };
         self.out.line([
@@ -83,7 +83,7 @@ impl OverrideWriter {
         for version in &changes.ignored {
             self.line(
                 1,
-                OverrideMarker::Lost,
+                OverrideMarker::Dropped,
                 &format!("kubernetes.versions {version}: ignored, the parent has no such version"),
             );
         }
@@ -99,7 +99,7 @@ impl OverrideWriter {
             if bundle.torn {
                 let no_newline = "caBundle: the parent's bundle has no trailing newline, so concatenating them \
                  corrupts certificates";
-                self.line(1, OverrideMarker::Lost, no_newline);
+                self.line(1, OverrideMarker::Dropped, no_newline);
             }
         }
     }
@@ -136,7 +136,7 @@ impl OverrideWriter {
         let (marker, text) = match (from, to) {
             (Some(from), Some(to)) => (OverrideMarker::Changed, format!("{from} -> {to}")),
             (None, Some(to)) => (OverrideMarker::Added, to),
-            (Some(from), None) => (OverrideMarker::Lost, format!("{from} is lost")),
+            (Some(from), None) => (OverrideMarker::Dropped, format!("{from} is lost")),
             (None, None) => return,
         };
         self.line(depth, marker, &format!("{prefix}{}: {text}", change.field));

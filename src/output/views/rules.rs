@@ -38,7 +38,7 @@ struct JsonRule<'a> {
 }
 
 /// The rules as a table.
-pub(crate) fn document(rules: &[&Rule]) -> Document {
+pub(crate) fn render_table(rules: &[&Rule]) -> Document {
     let mut table = DocumentTable::new(
         ["Rule", "Origin", "Severity", "Description"],
         ColumnWidths::Within,

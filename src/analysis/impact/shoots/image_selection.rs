@@ -11,7 +11,7 @@ use crate::gardener::provider::lookup::MissingArtifact;
 /// The compatibility, flavor and provider image of a worker pool.
 #[derive(Default)]
 pub(super) struct PoolImageSelection {
-    pub fits: bool,
+    pub is_compatible: bool,
     pub flavor: Option<ChangeValue>,
     pub artifact: Option<String>,
     /// Why there is no provider image, if that is certain.
@@ -63,7 +63,7 @@ pub(super) fn select_pool_image<'a>(
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };
     PoolImageSelection {
-        fits: true,
+        is_compatible: true,
         flavor,
         artifact,
         missing,

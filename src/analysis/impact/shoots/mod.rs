@@ -288,7 +288,7 @@ impl<'a> ShootComparison<'_, 'a> {
             let [workers, written] = [self.shoots, self.manifests]
                 .map(|shoots| [0, 1].map(|side| &shoots[side].workers[indexes[side]]));
             self.compare_pool_fields(workers, written);
-            if readable.pool(name) {
+            if readable.has_pool(name) {
                 let places = [0, 1].map(|side| self.revisions[side].place(written[side].name.span));
                 let is_rejected = rejected.contains(name);
                 self.compare_selection(workers, places, is_rejected);
@@ -399,18 +399,18 @@ impl<'a> ShootComparison<'_, 'a> {
             gone: false,
         };
         let mut changes = Vec::new();
-        match (was.fits, is.fits) {
+        match (was.is_compatible, is.is_compatible) {
             (false, false) => {}
             (false, true) if is_rejected => {}
             (true, true) if is_rejected => {
                 changes.push((impossible, vec![ImpactCause::ChangedShoot], [None, None]));
             }
             (true, false) => {
-                let causes = self.attribute(!by_shoot.fits, !by_profile.fits);
+                let causes = self.attribute(!by_shoot.is_compatible, !by_profile.is_compatible);
                 changes.push((impossible, causes, [None, None]));
             }
             (false, true) => {
-                let causes = self.attribute(by_shoot.fits, by_profile.fits);
+                let causes = self.attribute(by_shoot.is_compatible, by_profile.is_compatible);
                 changes.push((ImpactDetail::Compatible, causes, [None, None]));
             }
             (true, true) => {

@@ -44,7 +44,7 @@ impl<'a> ReadableShootParts<'a> {
     }
 
     /// Whether everything needed to resolve a pool is readable.
-    pub(crate) fn pool(&self, name: &str) -> bool {
+    pub(crate) fn has_pool(&self, name: &str) -> bool {
         self.kubernetes && self.pools && !self.unreadable_pools.contains(name)
     }
 }

@@ -1,9 +1,9 @@
 //! Compares the next maintenance window of a changed Shoot.
 
 use super::ShootComparison;
-use crate::analysis::impact::pools::{image_window, kubernetes_window};
+use crate::analysis::impact::pools::{describe_image_window, describe_kubernetes_window};
 use crate::analysis::impact::rejections::version_entry;
-use crate::analysis::impact::revision::missing_artifact;
+use crate::analysis::impact::revision::find_missing_artifact;
 use crate::analysis::impact::{
     ChangeValue, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
@@ -25,7 +25,7 @@ impl<'a> ShootComparison<'_, 'a> {
     pub(super) fn compare_kubernetes_window(&mut self) {
         let clusters = self.reduce_clusters([None, None]);
         let entry = version_entry(("", clusters[1].kubernetes));
-        self.compare_window(&clusters, kubernetes_window, entry, [None, None]);
+        self.compare_window(&clusters, describe_kubernetes_window, entry, [None, None]);
     }
 
     /// `pools` holds the pool's index in both revisions.
@@ -34,7 +34,12 @@ impl<'a> ShootComparison<'_, 'a> {
         if let Some(image) = clusters[1].pools.first().and_then(|pool| pool.image) {
             let entry =
                 ImpactEntry::nested(ImpactEntryKind::ImageVersion, image.name, image.version);
-            self.compare_window(&clusters, |plan| image_window(&plan.images), entry, places);
+            self.compare_window(
+                &clusters,
+                |plan| describe_image_window(&plan.images),
+                entry,
+                places,
+            );
         }
     }
 
@@ -57,7 +62,7 @@ impl<'a> ShootComparison<'_, 'a> {
         let [was_missing, missing] =
             [(old, before, &was), (new, after, &is)].map(|(profile, cluster, outcome)| {
                 let target = outcome.as_ref()?.target();
-                missing_artifact(profile, cluster.pools.first()?, target, region)
+                find_missing_artifact(profile, cluster.pools.first()?, target, region)
             });
         if is.is_none() || was == is && (was_missing.is_some() || missing.is_none()) {
             return;

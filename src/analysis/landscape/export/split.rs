@@ -91,9 +91,9 @@ pub(super) fn split_stream(
             Some(b'\n') => FilePosition {
                 line: position.line + 1,
                 column: 1,
-                ..advance(position, line.len())
+                ..advance_position(position, line.len())
             },
-            _ => advance(position, line.len()),
+            _ => advance_position(position, line.len()),
         };
         line.clear();
     }
@@ -103,7 +103,7 @@ pub(super) fn split_stream(
     parts.end_document()
 }
 
-fn advance(position: FilePosition, columns: usize) -> FilePosition {
+fn advance_position(position: FilePosition, columns: usize) -> FilePosition {
     FilePosition {
         column: position.column.saturating_add(Span::at(columns).start),
         byte: position.byte.saturating_add(Span::at(columns).start),
@@ -181,7 +181,7 @@ impl JsonState {
             }
             let mut copy_until = |end: usize, parts: &mut PendingParts<'_, '_>| {
                 let from = std::mem::replace(&mut copied, end);
-                parts.push(&bytes[from..end], advance(start, from))
+                parts.push(&bytes[from..end], advance_position(start, from))
             };
             match (byte, self.depth) {
                 (b'"', _) => self.in_string = true,
@@ -212,7 +212,7 @@ impl JsonState {
                 _ => {}
             }
         }
-        parts.push(&bytes[copied..], advance(start, copied))
+        parts.push(&bytes[copied..], advance_position(start, copied))
     }
 }
 
@@ -239,10 +239,10 @@ impl YamlState {
         if self.in_items {
             if is_blank(content) || self.dash.is_some_and(|dash| indent > dash) {
                 if indent < self.margin && !is_blank(content) {
-                    return Err(ExportError::Syntax(advance(start, indent)));
+                    return Err(ExportError::Syntax(advance_position(start, indent)));
                 }
                 let removed = indent.min(self.margin);
-                return parts.push(&line[removed..], advance(start, removed));
+                return parts.push(&line[removed..], advance_position(start, removed));
             }
             if let [b'-', b' ' | b'\r' | b'\n', ..] = content
                 && *self.dash.get_or_insert(indent) == indent
@@ -250,7 +250,7 @@ impl YamlState {
                 let first = indent + 1 + count_spaces(&content[1..]);
                 self.margin = if is_blank(&line[first..]) { 0 } else { first };
                 parts.start_item()?;
-                return parts.push(&line[first..], advance(start, first));
+                return parts.push(&line[first..], advance_position(start, first));
             }
             parts.end_item()?;
             *self = Self::default();

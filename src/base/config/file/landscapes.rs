@@ -105,7 +105,7 @@ impl ConfigParser<'_, '_> {
                         landscape.sources.extend(self.manifest_source(item, &path));
                     }
                 }
-                "stored" => landscape.stored = self.texts(node, &path, "paths"),
+                "stored" => landscape.stored = self.strings(node, &path, "paths"),
                 "variables" => landscape.variables = Some(self.variables(node, &path)),
                 "gardener-version" => landscape.gardener_release = self.version(node, &path),
                 _ => landscape.feature_gates = self.gates(node, &path),
@@ -144,12 +144,12 @@ impl ConfigParser<'_, '_> {
             match key {
                 "chart" => release.chart = self.string(node, &path, "a path").unwrap_or_default(),
                 "values" => {
-                    let files = self.texts(node, &path, "paths");
+                    let files = self.strings(node, &path, "paths");
                     release.values = files.into_iter().map(|file| file.value).collect();
                 }
                 "kube-version" => release.kube_version = self.identifier(node, &path),
                 "api-versions" => {
-                    let versions = self.texts(node, &path, "API versions");
+                    let versions = self.strings(node, &path, "API versions");
                     release.api_versions = versions.into_iter().map(|text| text.value).collect();
                 }
                 "release" => release.release = self.identifier(node, &path),

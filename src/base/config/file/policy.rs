@@ -117,7 +117,7 @@ impl ConfigParser<'_, '_> {
 
     fn allow_missing(&mut self, node: NodeId, field: &str) -> AllowMissing {
         let mut allowed = AllowMissing::default();
-        for half in self.texts(node, field, "`profiles` or `shoots`") {
+        for half in self.strings(node, field, "`profiles` or `shoots`") {
             match half.as_str() {
                 "profiles" => allowed.profiles = true,
                 "shoots" => allowed.shoots = true,

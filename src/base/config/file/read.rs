@@ -71,7 +71,7 @@ pub fn read_configuration(
     let mut parser = ConfigParser {
         tree: &document.tree,
         text,
-        words: parsers,
+        parsers,
         problems: Vec::new(),
     };
     if let Some(second) = documents.get(1) {
@@ -85,7 +85,7 @@ pub fn read_configuration(
             "a configuration file must contain a single YAML document",
         );
     }
-    parser.top(root, &mut file);
+    parser.read_root(root, &mut file);
     (file, parser.problems)
 }
 
@@ -99,7 +99,7 @@ pub(super) struct ConfigEntry<'t> {
 pub(super) struct ConfigParser<'t, 's> {
     pub tree: &'t Tree<'s>,
     text: &'t str,
-    words: ValueParsers,
+    parsers: ValueParsers,
     problems: Vec<ConfigProblem>,
 }
 
@@ -117,7 +117,7 @@ impl<'t> ConfigParser<'t, '_> {
         });
     }
 
-    fn top(&mut self, root: NodeId, configuration: &mut Configuration) {
+    fn read_root(&mut self, root: NodeId, configuration: &mut Configuration) {
         let file = &mut configuration.general;
         for ConfigEntry { key, node, .. } in
             self.entries(root, "", &[&KEYS[..], EXTRA_KEYS].concat())
@@ -136,7 +136,7 @@ impl<'t> ConfigParser<'t, '_> {
                 }
                 "feature-gates" => file.feature_gates = self.gates(node, key),
                 "provider-rules" => file.provider_rules = self.provider(node, key),
-                "with" => file.with = self.texts(node, key, "paths"),
+                "with" => file.with = self.strings(node, key, "paths"),
                 "exclude" => file.exclude = self.patterns(node, key),
                 "baseline" => {
                     let path = self.scalar(node, key, "a path");
@@ -144,7 +144,7 @@ impl<'t> ConfigParser<'t, '_> {
                 }
                 "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
-                "stored" => configuration.stored = self.texts(node, key, "paths"),
+                "stored" => configuration.stored = self.strings(node, key, "paths"),
                 "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),
             }
@@ -185,7 +185,7 @@ impl<'t> ConfigParser<'t, '_> {
                     "" => "a configuration file".to_owned(),
                     _ => format!("`{field}`"),
                 };
-                let actual = self.raw(node);
+                let actual = self.describe_node(node);
                 let message = format!("{subject} must be a map of keys and values, not {actual}");
                 self.problem(self.tree.span(node), field, message);
                 return entries;
@@ -225,7 +225,7 @@ impl<'t> ConfigParser<'t, '_> {
                 self.tree.raw(target, self.text)
             }
             _ => {
-                let message = format!("expected {expected}, found {}", self.raw(node));
+                let message = format!("expected {expected}, found {}", self.describe_node(node));
                 self.problem(span, field, message);
                 return None;
             }
@@ -260,7 +260,7 @@ impl<'t> ConfigParser<'t, '_> {
     /// Returns the items of a list with their field paths.
     pub(super) fn list_items(&mut self, node: NodeId, field: &str) -> Vec<(NodeId, String)> {
         if self.tree.value(node) != NodeValue::Sequence {
-            let message = format!("expected a list, found {}", self.raw(node));
+            let message = format!("expected a list, found {}", self.describe_node(node));
             self.problem(self.tree.span(node), field, message);
         }
         let items = self.tree.items(node).iter().enumerate();
@@ -294,7 +294,7 @@ impl<'t> ConfigParser<'t, '_> {
         }
     }
 
-    pub(super) fn texts(
+    pub(super) fn strings(
         &mut self,
         node: NodeId,
         field: &str,
@@ -307,14 +307,14 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     fn selectors(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
-        self.checked(node, field, "rules or groups", self.words.selector)
+        self.validated_strings(node, field, "rules or groups", self.parsers.selector)
     }
 
     pub(super) fn patterns(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
-        self.checked(node, field, "patterns", self.words.pattern)
+        self.validated_strings(node, field, "patterns", self.parsers.pattern)
     }
 
-    fn checked(
+    fn validated_strings(
         &mut self,
         node: NodeId,
         field: &str,
@@ -325,14 +325,14 @@ impl<'t> ConfigParser<'t, '_> {
         for text in self.scalars(node, field, expected) {
             match check(text.value) {
                 Ok(value) => values.push(Spanned::new(value, text.span)),
-                Err(reason) => self.reasoned(text.span, field, &reason),
+                Err(reason) => self.report_with_inline_help(text.span, field, &reason),
             }
         }
         values
     }
 
     /// Reports a problem of the form `message; help`.
-    fn reasoned(&mut self, span: Span, field: &str, reason: &str) {
+    fn report_with_inline_help(&mut self, span: Span, field: &str, reason: &str) {
         match reason.split_once("; ") {
             Some((message, help)) => self.report(span, field, message.to_owned(), Some(help)),
             None => self.problem(span, field, reason),
@@ -344,9 +344,9 @@ impl<'t> ConfigParser<'t, '_> {
         for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
             let level = self.level(node, &path);
-            match ((self.words.selector)(key), level) {
+            match ((self.parsers.selector)(key), level) {
                 (Ok(rule), Some(level)) => severities.push(Spanned::new((rule, level.value), span)),
-                (Err(reason), _) => self.reasoned(span, &path, &reason),
+                (Err(reason), _) => self.report_with_inline_help(span, &path, &reason),
                 (Ok(_), None) => {}
             }
         }
@@ -388,7 +388,7 @@ impl<'t> ConfigParser<'t, '_> {
         match scalar.value.parse::<GardenerRelease>() {
             Ok(release) => Some(Spanned::new(release, scalar.span)),
             Err(error) => {
-                self.reasoned(scalar.span, field, &error.to_string());
+                self.report_with_inline_help(scalar.span, field, &error.to_string());
                 None
             }
         }
@@ -400,10 +400,10 @@ impl<'t> ConfigParser<'t, '_> {
             "own" => Ok(ProviderRules::ByType),
             // YAML reads `off` as a boolean.
             "off" | "false" => Ok(ProviderRules::Off),
-            name => (self.words.provider)(name),
+            name => (self.parsers.provider)(name),
         };
         rules
-            .map_err(|reason| self.reasoned(scalar.span, field, &reason))
+            .map_err(|reason| self.report_with_inline_help(scalar.span, field, &reason))
             .ok()
             .map(|rules| Spanned::new(rules, scalar.span))
     }
@@ -415,7 +415,7 @@ impl<'t> ConfigParser<'t, '_> {
             if let NodeValue::Bool(on) = self.tree.value(node) {
                 gates.push(Spanned::new((key.to_owned(), on), span));
             } else {
-                let message = format!("expected true or false, found {}", self.raw(node));
+                let message = format!("expected true or false, found {}", self.describe_node(node));
                 self.problem(self.tree.span(node), &path, message);
             }
         }
@@ -430,11 +430,11 @@ impl<'t> ConfigParser<'t, '_> {
         }
         let items = self.tree.items(node).iter().enumerate();
         items
-            .map(|(index, item)| self.one_override(*item, &format!("{field}[{index}]")))
+            .map(|(index, item)| self.path_override(*item, &format!("{field}[{index}]")))
             .collect()
     }
 
-    fn one_override(&mut self, item: NodeId, field: &str) -> PathOverride {
+    fn path_override(&mut self, item: NodeId, field: &str) -> PathOverride {
         let mut paths = Vec::new();
         let mut rules = RuleChoice::default();
         let mut lacks_paths = true;
@@ -462,7 +462,7 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     /// Describes a node in a message. A scalar is quoted and truncated.
-    fn raw(&self, node: NodeId) -> String {
+    fn describe_node(&self, node: NodeId) -> String {
         match self.tree.value(node) {
             NodeValue::Mapping => "a map".to_owned(),
             NodeValue::Sequence => "a list".to_owned(),

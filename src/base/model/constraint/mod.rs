@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::ops::Range;
 
-use super::version::{MAX_VERSION_BYTES, Version, cmp_pre_release, is_pre_release, number};
+use super::version::{MAX_VERSION_BYTES, Version, cmp_pre_release, is_pre_release, parse_number};
 
 /// The longest constraint text that Gardener accepts, in bytes
 /// (`docs/gardener/versions.md#constraints`).
@@ -160,7 +160,7 @@ impl Constraint {
         };
         let term = ConstraintTerm {
             operator,
-            given: VersionPrecision::Patch,
+            precision: VersionPrecision::Patch,
             major: version.major,
             minor: version.minor,
             patch: version.patch,
@@ -199,7 +199,7 @@ enum VersionPrecision {
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct ConstraintTerm {
     operator: Operator,
-    given: VersionPrecision,
+    precision: VersionPrecision,
     major: u64,
     minor: u64,
     patch: u64,
@@ -217,12 +217,12 @@ impl ConstraintTerm {
         };
         let at_least = version.cmp_precedence(&bound).is_ge();
         match self.operator {
-            Operator::Exact if self.given == VersionPrecision::Patch => {
+            Operator::Exact if self.precision == VersionPrecision::Patch => {
                 version.cmp_precedence(&bound).is_eq()
             }
             Operator::Exact | Operator::Tilde => at_least && self.within_tilde(version),
             Operator::NotEqual => self.differs(version, &bound),
-            Operator::Greater => match self.given {
+            Operator::Greater => match self.precision {
                 VersionPrecision::Major => version.major > self.major,
                 VersionPrecision::Minor => {
                     (version.major, version.minor) > (self.major, self.minor)
@@ -233,7 +233,7 @@ impl ConstraintTerm {
             },
             Operator::Less => !at_least,
             Operator::GreaterEqual => at_least,
-            Operator::LessEqual => match self.given {
+            Operator::LessEqual => match self.precision {
                 VersionPrecision::Major => version.major <= self.major,
                 // Without a major the bound reads 0.0, and any patch is admitted.
                 VersionPrecision::Nothing | VersionPrecision::Minor => {
@@ -246,7 +246,7 @@ impl ConstraintTerm {
     }
 
     fn within_tilde(&self, version: &Version<'_>) -> bool {
-        match self.given {
+        match self.precision {
             VersionPrecision::Nothing => true,
             VersionPrecision::Major => version.major == self.major,
             VersionPrecision::Minor => (version.major, version.minor) == (self.major, self.minor),
@@ -262,17 +262,17 @@ impl ConstraintTerm {
         if version.major != self.major {
             return false;
         }
-        if self.major > 0 || self.given == VersionPrecision::Major {
+        if self.major > 0 || self.precision == VersionPrecision::Major {
             return true;
         }
         if version.minor != self.minor {
             return false;
         }
-        self.minor > 0 || self.given == VersionPrecision::Minor || version.patch == self.patch
+        self.minor > 0 || self.precision == VersionPrecision::Minor || version.patch == self.patch
     }
 
     fn differs(&self, version: &Version<'_>, bound: &Version<'_>) -> bool {
-        match self.given {
+        match self.precision {
             VersionPrecision::Nothing | VersionPrecision::Patch => {
                 version.cmp_precedence(bound).is_ne()
             }
@@ -289,7 +289,7 @@ impl ConstraintTerm {
 
 /// A constraint with ranges expanded, and a map back to the original offsets.
 struct ConstraintText<'a> {
-    given: &'a str,
+    original: &'a str,
     text: Cow<'a, str>,
     /// The offset in `given` of each byte of `text`. Empty if nothing was expanded.
     origins: Vec<usize>,
@@ -299,7 +299,7 @@ impl<'a> ConstraintText<'a> {
     fn with_ranges_replaced(original: &'a str) -> ConstraintText<'a> {
         let bytes = original.as_bytes();
         let mut source = ConstraintText {
-            given: original,
+            original,
             text: Cow::Borrowed(original),
             origins: Vec::new(),
         };
@@ -339,7 +339,7 @@ impl<'a> ConstraintText<'a> {
             self.origins
                 .get(offset)
                 .copied()
-                .unwrap_or(self.given.len())
+                .unwrap_or(self.original.len())
         }
     }
 }
@@ -388,18 +388,18 @@ fn parse_alternative(
         let begin = offset;
         let (operator, length) = [2, 1]
             .into_iter()
-            .find_map(|length| Some((operator(bytes.get(offset..offset + length)?)?, length)))
+            .find_map(|length| Some((parse_operator(bytes.get(offset..offset + length)?)?, length)))
             .unwrap_or((Operator::Exact, 0));
         offset = skip_blanks(bytes, offset + length);
         let Some(version) = scan_version(bytes, offset) else {
             // Point at the unexpected text, or at the whole comparison if its version is missing.
-            return Err(unexpected(
+            return Err(describe_unexpected_text(
                 source,
                 if offset == range.end { offset } else { begin },
                 range.end,
             ));
         };
-        comparisons.push(comparison(&source.text, operator, &version).ok_or_else(|| {
+        comparisons.push(build_term(&source.text, operator, &version).ok_or_else(|| {
             ConstraintError::BadVersion {
                 at: source.origin(version.start),
                 version: source.text[version.start..version.end].to_owned(),
@@ -414,12 +414,16 @@ fn parse_alternative(
         } else if blank > version.end {
             blank
         } else {
-            return Err(unexpected(source, version.start, range.end));
+            return Err(describe_unexpected_text(source, version.start, range.end));
         };
     }
 }
 
-fn unexpected(source: &ConstraintText<'_>, offset: usize, end: usize) -> ConstraintError {
+fn describe_unexpected_text(
+    source: &ConstraintText<'_>,
+    offset: usize,
+    end: usize,
+) -> ConstraintError {
     let rest = &source.text[offset..end];
     let stop = match rest.find(|c| is_blank_char(c) || c == ',') {
         // A lone comma is itself what was not expected; a blank can only follow an operator without
@@ -434,7 +438,7 @@ fn unexpected(source: &ConstraintText<'_>, offset: usize, end: usize) -> Constra
     }
 }
 
-fn operator(text: &[u8]) -> Option<Operator> {
+fn parse_operator(text: &[u8]) -> Option<Operator> {
     Some(match text {
         b"=" => Operator::Exact,
         b"!=" => Operator::NotEqual,
@@ -506,7 +510,7 @@ fn scan_version(bytes: &[u8], start: usize) -> Option<ScannedVersion> {
 }
 
 /// The comparison that a scanned version makes; `None` if a part of it that counts is not valid.
-fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Option<ConstraintTerm> {
+fn build_term(text: &str, operator: Operator, version: &ScannedVersion) -> Option<ConstraintTerm> {
     let pre = version.pre.clone().map_or("", |range| &text[range]);
     if !pre.is_empty() && !is_pre_release(pre) {
         return None;
@@ -523,7 +527,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
         if matches!(digits, "x" | "X" | "*") {
             break;
         }
-        *value = number(digits)?;
+        *value = parse_number(digits)?;
         precision = reached;
     }
     // The bound itself must not be longer than a version may be. An incomplete one is completed
@@ -548,7 +552,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
     let [major, minor, patch] = values;
     Some(ConstraintTerm {
         operator,
-        given: precision,
+        precision,
         major,
         minor,
         patch,

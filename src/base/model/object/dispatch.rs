@@ -18,7 +18,7 @@ pub(super) enum EnclosingList {
     List(Option<ObjectKind>),
 }
 
-pub(super) fn dispatch<'t>(
+pub(super) fn classify_node<'t>(
     tree: &'t Tree<'t>,
     text: &'t str,
     node: NodeId,
@@ -33,12 +33,12 @@ pub(super) fn dispatch<'t>(
     if let (EnclosingList::List(Some(item_kind)), None, None) =
         (enclosing_list, *api_version, *kind)
     {
-        contents.push(DocumentContent::Object(object(
+        contents.push(DocumentContent::Object(read_recognized(
             cursor, node, item_kind, prefix,
         )));
         return;
     }
-    let skipped = |prefix| foreign(cursor, api_version, *kind, prefix);
+    let skipped = |prefix| read_foreign(cursor, api_version, *kind, prefix);
     let faulty_list = |prefix, fault, span| {
         DocumentContent::Foreign(ForeignObject {
             list: Some((fault, span)),
@@ -67,12 +67,12 @@ pub(super) fn dispatch<'t>(
     if let Some(item_kind) = list_kind {
         let entry = tree.get(node, "items");
         let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
-        let other = other_items(tree, node);
+        let other = find_misspelt_items(tree, node);
         // A list in a list is not unpacked, so that the depth stays bounded.
         let fault = match entry.map(|entry| tree.value(entry.value)) {
             _ if !prefix.is_root() => {
                 let may_be_ours =
-                    |item: &NodeId| is_ours(tree, text, *item) || !is_map(tree, *item);
+                    |item: &NodeId| has_gardener_group(tree, text, *item) || !is_map(tree, *item);
                 items.iter().any(may_be_ours).then_some(ListFault::Nested)
             }
             None | Some(NodeValue::Null) => other.map(|_| ListFault::OtherItems),
@@ -90,7 +90,10 @@ pub(super) fn dispatch<'t>(
             contents.push(DocumentContent::Foreign(skipped(prefix)));
             return;
         }
-        let has_ours = item_kind.is_some() || items.iter().any(|item| is_ours(tree, text, *item));
+        let has_ours = item_kind.is_some()
+            || items
+                .iter()
+                .any(|item| has_gardener_group(tree, text, *item));
         let enclosing_list = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
             EnclosingList::List(item_kind)
         } else {
@@ -98,7 +101,7 @@ pub(super) fn dispatch<'t>(
         };
         for (index, item) in items.iter().enumerate() {
             let path = FieldPath::ROOT.field("items").index(index);
-            dispatch(tree, text, *item, path, enclosing_list, contents);
+            classify_node(tree, text, *item, path, enclosing_list, contents);
         }
         return;
     }
@@ -108,14 +111,14 @@ pub(super) fn dispatch<'t>(
     }
     contents.push(match (*api_version, *kind) {
         (Some(API_VERSION), Some(name)) => match ObjectKind::from_name(name) {
-            Some(kind) => DocumentContent::Object(object(cursor, node, kind, prefix)),
+            Some(kind) => DocumentContent::Object(read_recognized(cursor, node, kind, prefix)),
             None if OTHER_KINDS
                 .iter()
                 .any(|other| name.strip_suffix("List").unwrap_or(name) == *other) =>
             {
                 DocumentContent::Foreign(skipped(prefix))
             }
-            None => DocumentContent::Unknown(unknown(cursor, true, prefix)),
+            None => DocumentContent::Unknown(read_unrecognized(cursor, true, prefix)),
         },
         // The one kind that the group serves in another version.
         (
@@ -123,7 +126,7 @@ pub(super) fn dispatch<'t>(
             Some("ControllerDeployment" | "ControllerDeploymentList"),
         ) => DocumentContent::Foreign(skipped(prefix)),
         (Some(version), _) if is_of_group(version) => {
-            DocumentContent::Unknown(unknown(cursor, version == API_VERSION, prefix))
+            DocumentContent::Unknown(read_unrecognized(cursor, version == API_VERSION, prefix))
         }
         _ => DocumentContent::Foreign(skipped(prefix)),
     });
@@ -155,16 +158,16 @@ fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<
         && tree.entries(node).all(is_listed)
         && tree
             .get(node, "items")
-            .or_else(|| other_items(tree, node))
+            .or_else(|| find_misspelt_items(tree, node))
             .is_some_and(|entry| {
                 tree.items(entry.value)
                     .iter()
-                    .any(|item| is_ours(tree, text, *item))
+                    .any(|item| has_gardener_group(tree, text, *item))
             })
 }
 
 /// Finds a misspelt `items` key.
-fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
+fn find_misspelt_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
     let is_misspelt = |entry: &MappingEntry| {
         let key = tree.key(entry.key);
         key != "items" && spelling::differs_by_one_typo(key, "items")
@@ -174,13 +177,13 @@ fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
 }
 
 /// Whether a list item claims to be a Gardener object.
-fn is_ours(tree: &Tree<'_>, text: &str, node: NodeId) -> bool {
+fn has_gardener_group(tree: &Tree<'_>, text: &str, node: NodeId) -> bool {
     let object = Cursor::new(tree, text, node);
     let version = object.field("apiVersion").optional_string();
     version.is_some_and(is_of_group)
 }
 
-fn object<'t>(
+fn read_recognized<'t>(
     cursor: Cursor<'t>,
     node: NodeId,
     kind: ObjectKind,
@@ -194,7 +197,11 @@ fn object<'t>(
     }
 }
 
-fn unknown(cursor: Cursor<'_>, known_version: bool, prefix: FieldPath) -> UnrecognizedObject<'_> {
+fn read_unrecognized(
+    cursor: Cursor<'_>,
+    known_version: bool,
+    prefix: FieldPath,
+) -> UnrecognizedObject<'_> {
     UnrecognizedObject {
         api_version: cursor.field("apiVersion").string(),
         kind: cursor.field("kind").string(),
@@ -204,7 +211,7 @@ fn unknown(cursor: Cursor<'_>, known_version: bool, prefix: FieldPath) -> Unreco
     }
 }
 
-fn foreign<'t>(
+fn read_foreign<'t>(
     cursor: Cursor<'t>,
     api_version: Spanned<Option<&'t str>>,
     kind: Option<&'t str>,

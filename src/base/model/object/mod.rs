@@ -5,7 +5,7 @@ mod dispatch;
 
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
-use crate::base::model::object::dispatch::{EnclosingList, dispatch};
+use crate::base::model::object::dispatch::{EnclosingList, classify_node};
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::spelling::near;
 use crate::base::release::GardenerRelease;
@@ -292,15 +292,15 @@ pub struct MoreMeta<'t> {
     pub finalizers: Spanned<Vec<Spanned<&'t str>>>,
 }
 
-const NOWHERE: Span = Span { start: 0, end: 0 };
-static NO_MORE: MoreMeta<'static> = MoreMeta {
-    generate_name: Spanned::new("", NOWHERE),
-    uid: Spanned::new(None, NOWHERE),
-    deletion_timestamp: Spanned::new(TimestampField::Unset, NOWHERE),
-    labels: Spanned::new(Vec::new(), NOWHERE),
-    annotations: Spanned::new(Vec::new(), NOWHERE),
-    owner_references: Spanned::new(Vec::new(), NOWHERE),
-    finalizers: Spanned::new(Vec::new(), NOWHERE),
+const EMPTY_SPAN: Span = Span { start: 0, end: 0 };
+static EMPTY_METADATA: MoreMeta<'static> = MoreMeta {
+    generate_name: Spanned::new("", EMPTY_SPAN),
+    uid: Spanned::new(None, EMPTY_SPAN),
+    deletion_timestamp: Spanned::new(TimestampField::Unset, EMPTY_SPAN),
+    labels: Spanned::new(Vec::new(), EMPTY_SPAN),
+    annotations: Spanned::new(Vec::new(), EMPTY_SPAN),
+    owner_references: Spanned::new(Vec::new(), EMPTY_SPAN),
+    finalizers: Spanned::new(Vec::new(), EMPTY_SPAN),
 };
 
 #[derive(Clone, Debug)]
@@ -329,7 +329,7 @@ impl<'t> ObjectMeta<'t> {
     /// The remaining metadata. Absent fields may have no span.
     #[must_use]
     pub fn more(&self) -> &MoreMeta<'t> {
-        self.rest.as_deref().unwrap_or(&NO_MORE)
+        self.rest.as_deref().unwrap_or(&EMPTY_METADATA)
     }
 
     /// `metadata.uid`, or the span at which it is missing.
@@ -376,7 +376,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
     if tree.value(root) == NodeValue::Sequence {
         for (index, item) in tree.items(root).iter().enumerate() {
             let path = FieldPath::ROOT.index(index);
-            dispatch(tree, text, *item, path, EnclosingList::None, &mut contents);
+            classify_node(tree, text, *item, path, EnclosingList::None, &mut contents);
         }
         if contents.iter().any(DocumentContent::is_ours) {
             contents.insert(0, DocumentContent::List(tree.span(root)));
@@ -385,7 +385,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
         // Any other sequence counts as one skipped document.
         contents.clear();
     }
-    dispatch(
+    classify_node(
         tree,
         text,
         root,
@@ -398,7 +398,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
 
 /// The `items[N]` prefix of a path, or the root if the object is not in a List.
 #[must_use]
-pub fn listed(path: &FieldPath) -> FieldPath {
+pub fn list_item_path(path: &FieldPath) -> FieldPath {
     let steps = path.steps();
     let length = match steps {
         [PathStep::Index(_), ..] => 1,
@@ -439,5 +439,6 @@ pub fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
 #[doc(hidden)]
 pub use self::{
     DocumentContent as Unit, ForeignObject as Foreign, RecognizedObject as Object,
-    UnrecognizedObject as Unknown, classify_document as units, qualified_name as qualified,
+    UnrecognizedObject as Unknown, classify_document as units, list_item_path as listed,
+    qualified_name as qualified,
 };

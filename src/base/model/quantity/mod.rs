@@ -123,7 +123,7 @@ impl Quantity {
         if text.is_empty() {
             return Err(QuantityError::Empty);
         }
-        let parts = QuantityParts::of(text);
+        let parts = QuantityParts::split(text);
         let suffix =
             QuantitySuffix::parse(parts.suffix).ok_or_else(|| QuantityError::UnknownSuffix {
                 at: text.len() - parts.suffix.len(),
@@ -133,10 +133,14 @@ impl Quantity {
         if !parts.has_digits && !small {
             return Err(QuantityError::NoDigits);
         }
-        let as_written = text == "0" || (small && suffix.keeps(&parts));
+        let as_written = text == "0" || (small && suffix.keeps_text(&parts));
         let value = suffix.value_of(&parts);
         // The server caps and rounds only what its arithmetic on small numbers cannot hold.
-        let value = if small { value } else { suffix.limited(value) };
+        let value = if small {
+            value
+        } else {
+            suffix.round_and_cap(value)
+        };
         let sign = if value.negative { "-" } else { "" };
         let in_memory = if text == "0" {
             text.to_owned()
@@ -251,7 +255,7 @@ struct QuantityParts<'a> {
 }
 
 impl<'a> QuantityParts<'a> {
-    fn of(text: &'a str) -> QuantityParts<'a> {
+    fn split(text: &'a str) -> QuantityParts<'a> {
         let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
         let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
         let (integer, rest) = unsigned.split_at(digits(unsigned));
@@ -334,7 +338,7 @@ impl QuantitySuffix {
     /// Whether a small quantity keeps its text, leading zeros and plus sign included. The server's
     /// test for a canonical form is a rough one
     /// (`docs/gardener/cloudprofile.md#canonical-quantities`).
-    fn keeps(&self, parts: &QuantityParts<'_>) -> bool {
+    fn keeps_text(&self, parts: &QuantityParts<'_>) -> bool {
         let digits = [parts.integer, parts.fraction].concat();
         match self.format {
             // A number that ends in three binary zeros may have a larger unit.
@@ -401,7 +405,7 @@ impl QuantitySuffix {
         }
     }
 
-    fn limited(&self, value: Decimal) -> Decimal {
+    fn round_and_cap(&self, value: Decimal) -> Decimal {
         let value = value.rounded_to(-NANO_PLACES);
         let largest = Decimal::new(value.negative, i64::MAX.to_string(), 0);
         if self.format == QuantityFormat::Binary && value.cmp_magnitude(&largest).is_gt() {

@@ -38,7 +38,7 @@ pub struct Shoot<'t> {
 }
 
 /// Boxes a rarely used section to keep Shoots small.
-fn boxed<T>(part: Option<T>) -> Option<Box<T>> {
+fn box_section<T>(part: Option<T>) -> Option<Box<T>> {
     part.map(Box::new)
 }
 
@@ -148,7 +148,7 @@ impl<'t> Shoot<'t> {
             cloud_profile_name: spec.field("cloudProfileName").optional_string(),
             region: spec.field("region").string(),
             kubernetes_version: kubernetes.field("version").string(),
-            kubelet: boxed(
+            kubelet: box_section(
                 kubernetes
                     .field("kubelet")
                     .object(KubeletReservations::read),
@@ -160,7 +160,7 @@ impl<'t> Shoot<'t> {
                 .field("controlPlane")
                 .field("zones")
                 .list(Cursor::string),
-            networking_config: boxed(ProviderConfig::read(spec.field("networking"))),
+            networking_config: box_section(ProviderConfig::read(spec.field("networking"))),
             auto_update: spec
                 .field("maintenance")
                 .field("autoUpdate")
@@ -203,7 +203,7 @@ impl<'t> Shoot<'t> {
 impl<'t> ShootProvider<'t> {
     fn read(provider: Cursor<'t>) -> Self {
         let settings = provider.field("workersSettings");
-        let config = |name: &str| boxed(ProviderConfig::new(provider.field(name)));
+        let config = |name: &str| box_section(ProviderConfig::new(provider.field(name)));
         Self {
             provider_type: provider.field("type").string(),
             infrastructure_config: config("infrastructureConfig"),

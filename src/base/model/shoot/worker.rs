@@ -3,7 +3,7 @@
 
 use crate::base::model::cursor::{Cursor, IntOrString, Spanned};
 use crate::base::model::duration::Duration;
-use crate::base::model::shoot::{KubeletReservations, ProviderConfig, boxed};
+use crate::base::model::shoot::{KubeletReservations, ProviderConfig, box_section};
 use crate::base::source::Span;
 
 /// The entries of a string-to-string map.
@@ -52,7 +52,7 @@ pub struct Worker<'t> {
 }
 
 /// The fields of most pools.
-const USUAL: &[&str] = &["name", "minimum", "maximum", "machine", "volume", "zones"];
+const COMMON_FIELDS: &[&str] = &["name", "minimum", "maximum", "machine", "volume", "zones"];
 
 /// The machine image of a worker pool.
 #[derive(Clone, Copy, Debug)]
@@ -165,7 +165,7 @@ impl UpdateStrategy {
 
 impl<'t> Worker<'t> {
     pub(super) fn read(worker: Cursor<'t>) -> Self {
-        let rare = worker.beside(USUAL);
+        let rare = worker.beside(COMMON_FIELDS);
         let machine = worker.field("machine");
         Self {
             at: worker.at(),
@@ -177,7 +177,7 @@ impl<'t> Worker<'t> {
             update_strategy: rare.field("updateStrategy").optional_string(),
             machine_type: machine.field("type").string(),
             image: machine.field("image").object(WorkerImage::read),
-            image_config: boxed(ProviderConfig::read(machine.field("image"))),
+            image_config: box_section(ProviderConfig::read(machine.field("image"))),
             architecture: machine.field("architecture").optional_string(),
             secure_boot: machine.field("secureBoot").boolean(),
             gpu: machine
@@ -187,7 +187,7 @@ impl<'t> Worker<'t> {
             data_volumes: rare.field("dataVolumes").list(Volume::read),
             kubelet_data_volume: rare.field("kubeletDataVolumeName").optional_string(),
             zones: worker.field("zones").list(Cursor::string),
-            kubernetes: boxed(rare.field("kubernetes").object(WorkerKubernetes::read)),
+            kubernetes: box_section(rare.field("kubernetes").object(WorkerKubernetes::read)),
             cri: rare.field("cri").object(WorkerCri::read),
             labels: rare.field("labels").string_map(),
             annotations: rare.field("annotations").string_map(),
@@ -195,11 +195,11 @@ impl<'t> Worker<'t> {
             sysctls: rare.field("sysctls").string_map(),
             ca_bundle: rare.field("caBundle").optional_string(),
             priority: rare.field("priority").integer(),
-            cluster_autoscaler: boxed(
+            cluster_autoscaler: box_section(
                 rare.field("clusterAutoscaler")
                     .object(ClusterAutoscaler::read),
             ),
-            machine_controller_manager: boxed(
+            machine_controller_manager: box_section(
                 rare.field("machineControllerManager")
                     .object(MachineControllerManager::read),
             ),
@@ -207,7 +207,7 @@ impl<'t> Worker<'t> {
                 let allow = node.field("allow").boolean();
                 Spanned::new(allow.unwrap_or(false), allow.span)
             }),
-            provider_config: boxed(ProviderConfig::read(rare)),
+            provider_config: box_section(ProviderConfig::read(rare)),
         }
     }
 

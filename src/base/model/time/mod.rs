@@ -6,7 +6,7 @@ use std::fmt;
 use std::ops::Range;
 
 use crate::base::calendar::{days_in_month, days_to_date};
-use read::{read, suggestion};
+use read::{parse_timestamp, suggest_timestamp};
 
 /// A point in time since 1970-01-01T00:00:00Z. A fraction of a second counts where times are
 /// compared; nothing prints it, as the server drops it when it stores a time
@@ -32,12 +32,12 @@ impl Time {
     /// Returns the first error, if Go would reject the string
     /// (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Time, TimeError> {
-        match read(text) {
+        match parse_timestamp(text) {
             Ok(time) => Ok(time),
             Err((fault, range)) => Err(TimeError {
                 fault,
                 range,
-                suggestion: suggestion(text),
+                suggestion: suggest_timestamp(text),
             }),
         }
     }

@@ -7,7 +7,7 @@ use crate::base::calendar::{date_to_days, days_in_month};
 
 type TimeSyntaxError = (TimeFault, Range<usize>);
 
-pub(super) fn read(text: &str) -> Result<Time, TimeSyntaxError> {
+pub(super) fn parse_timestamp(text: &str) -> Result<Time, TimeSyntaxError> {
     if text.is_empty() {
         return Err((TimeFault::Empty, 0..0));
     }
@@ -237,7 +237,7 @@ impl TimeParser<'_> {
 
 /// The text that was probably meant: the same numbers in the right form. Nothing is guessed but a
 /// missing `:00` and a missing `Z`; a date alone could mean its beginning or its end.
-pub(super) fn suggestion(text: &str) -> Option<String> {
+pub(super) fn suggest_timestamp(text: &str) -> Option<String> {
     let (date, rest) = text.trim().split_once(['T', 't', ' '])?;
     let mut date = date.split(['-', '/', '.']);
     let (year, month, day) = (date.next()?, date.next()?, date.next()?);
@@ -272,7 +272,7 @@ pub(super) fn suggestion(text: &str) -> Option<String> {
         "{year}-{month:0>2}-{day:0>2}T{hour:0>2}:{minute:0>2}:{second:0>2}{fraction}{zone}"
     );
     // Never suggest an invalid timestamp.
-    read(&corrected).is_ok().then_some(corrected)
+    parse_timestamp(&corrected).is_ok().then_some(corrected)
 }
 
 /// `+02:00` for `+2`, `+02`, `+2:00`, `+200` and `+0200`.

@@ -18,7 +18,7 @@ impl<'s> TreeBuilder<'s> {
     ) -> YamlDocument<'s> {
         let mut incomplete = false;
         match result {
-            Ok(end) => drop(self.ignored(end, false)),
+            Ok(end) => drop(self.report_ignored_content(end, false)),
             Err(failure) => {
                 let mut offset = failure.offset;
                 // A flow collection may turn out to be a key, so the parser holds it back; read it
@@ -28,12 +28,12 @@ impl<'s> TreeBuilder<'s> {
                     let clean = shorter
                         .run(Span::new(self.chunk.start as usize, offset), repairs)
                         .is_ok();
-                    if clean && shorter.done && !shorter.block_root() {
+                    if clean && shorter.done && !shorter.has_block_root() {
                         offset = shorter.last_end;
                         self = shorter;
                     }
                 }
-                if !(self.done && self.ignored(offset, true)) {
+                if !(self.done && self.report_ignored_content(offset, true)) {
                     incomplete = true;
                     self.cut_last(offset);
                     self.problems.push(failure.problem);
@@ -74,7 +74,7 @@ impl<'s> TreeBuilder<'s> {
         while let Some(frame) = self.frames.last() {
             self.tree.side_tables_mut().open.push(frame.id);
             if self.at_key_before_last() {
-                let offset = self.missing(self.last_end).max(self.last_end);
+                let offset = self.empty_value_offset(self.last_end).max(self.last_end);
                 let missing = self.push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(offset));
                 self.tree.side_tables_mut().open.push(missing);
                 self.last_end = offset;
@@ -85,7 +85,7 @@ impl<'s> TreeBuilder<'s> {
 
     /// Whether the root is a block collection: what follows one is read as its next entry, not as
     /// the end of the document.
-    fn block_root(&self) -> bool {
+    fn has_block_root(&self) -> bool {
         let Some(root) = self.tree.root else {
             return true;
         };
@@ -100,7 +100,7 @@ impl<'s> TreeBuilder<'s> {
 
     /// Reports content after the end of the document, which kubectl drops. After an unmarked end
     /// kubectl still looks at the next token; returns whether kubectl can read that one.
-    fn ignored(&mut self, from: usize, unmarked: bool) -> bool {
+    fn report_ignored_content(&mut self, from: usize, unmarked: bool) -> bool {
         let (bytes, end) = (self.bytes(), self.chunk.end as usize);
         let offset = tokens::next_token(bytes, from, end);
         if unmarked && !can_scan_token(&self.text[..end], offset) {
@@ -162,7 +162,7 @@ impl<'s> TreeBuilder<'s> {
 fn can_scan_token(text: &str, offset: usize) -> bool {
     let rest = &text[offset..];
     let bytes = text.as_bytes();
-    let before = &bytes[offset - tokens::column(bytes, offset)..offset];
+    let before = &bytes[offset - tokens::byte_column(bytes, offset)..offset];
     match rest.as_bytes().first() {
         Some(b'@' | b'`' | b'%') => false,
         // Block indicators need a line of their own here.

@@ -45,24 +45,24 @@ struct TreeBuilder<'s> {
     aliases: bool,
     done: bool,
     /// Edits that make the parser read as kubectl does.
-    wanted: Vec<SyntaxRepair>,
+    new_repairs: Vec<SyntaxRepair>,
 }
 
-pub(super) fn build(text: &str, chunk: Span) -> YamlDocument<'_> {
+pub(super) fn build_document(text: &str, chunk: Span) -> YamlDocument<'_> {
     let mut repairs = RepairSet::default();
     loop {
         let mut builder = TreeBuilder::new(text, chunk);
         let mut result = builder.run(chunk, &repairs);
-        let mut new_repairs = std::mem::take(&mut builder.wanted);
+        let mut new_repairs = std::mem::take(&mut builder.new_repairs);
         let mut repairable = false;
         if let Err(failure) = &mut result {
-            repairable = !failure.wanted.is_empty();
-            new_repairs.append(&mut failure.wanted);
+            repairable = !failure.new_repairs.is_empty();
+            new_repairs.append(&mut failure.new_repairs);
         }
         new_repairs.extend(repair::repair_line_breaks(
             portable::line_ends(text, chunk, &builder.tree).into_iter(),
         ));
-        if !repairs.take(new_repairs, chunk.len()) {
+        if !repairs.add(new_repairs, chunk.len()) {
             if let Err(failure) = &mut result
                 && repairable
                 && repairs.gave_up
@@ -80,7 +80,7 @@ struct ParseFailure {
     /// A shorter prefix of the input may parse.
     readable: bool,
     /// Edits that make the parser get further.
-    wanted: Vec<SyntaxRepair>,
+    new_repairs: Vec<SyntaxRepair>,
 }
 
 impl<'s> TreeBuilder<'s> {
@@ -102,7 +102,7 @@ impl<'s> TreeBuilder<'s> {
             merging: Vec::new(),
             aliases: false,
             done: false,
-            wanted: Vec::new(),
+            new_repairs: Vec::new(),
         }
     }
 
@@ -155,7 +155,7 @@ impl<'s> TreeBuilder<'s> {
                     self.alias(target, event_span);
                 }
                 Event::UnresolvedAlias(name) => {
-                    self.wanted.extend(repair::repair_alias_key(
+                    self.new_repairs.extend(repair::repair_alias_key(
                         self.bytes(),
                         event_span.start as usize,
                     ));
@@ -195,7 +195,7 @@ impl<'s> TreeBuilder<'s> {
             problem: SyntaxProblem::new(kind, span),
             offset,
             readable,
-            wanted: new_repairs,
+            new_repairs,
         }
     }
 
@@ -258,7 +258,7 @@ impl<'s> TreeBuilder<'s> {
             .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
         {
             if !self.is_in_flow() {
-                self.wanted
+                self.new_repairs
                     .extend(repair::repair_anchor(self.bytes(), span.start as usize));
             }
             self.problem(
@@ -294,7 +294,7 @@ impl<'s> TreeBuilder<'s> {
             let offset = if anchor != 0 || tag.is_some() {
                 start
             } else {
-                self.missing(start)
+                self.empty_value_offset(start)
             };
             (
                 Cow::Borrowed(""),
@@ -317,7 +317,7 @@ impl<'s> TreeBuilder<'s> {
             };
             (value, span, style)
         };
-        portable::scalar(
+        portable::check_scalar(
             &self.text[span.range()],
             &text,
             style,
@@ -333,7 +333,7 @@ impl<'s> TreeBuilder<'s> {
         }
         let plain = style == Style::Plain;
         if plain && flow && !missing {
-            self.wanted.extend(repair::repair_flow_scalar(
+            self.new_repairs.extend(repair::repair_flow_scalar(
                 &self.bytes()[..self.chunk.end as usize],
                 span,
             ));
@@ -355,7 +355,7 @@ impl<'s> TreeBuilder<'s> {
     }
 
     /// The offset of an empty value: after its colon or dash.
-    fn missing(&self, offset: usize) -> usize {
+    fn empty_value_offset(&self, offset: usize) -> usize {
         match self.frames.last() {
             Some(frame) if frame.sequence => {
                 tokens::after_dash(self.bytes(), self.last_end, offset)
@@ -465,7 +465,7 @@ impl<'s> TreeBuilder<'s> {
                 problem: SyntaxProblem::new(ProblemKind::Depth, Span::at(offset)),
                 offset,
                 readable: false,
-                wanted: Vec::new(),
+                new_repairs: Vec::new(),
             });
         }
         let flow = style == StructureStyle::Flow;

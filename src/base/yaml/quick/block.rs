@@ -14,7 +14,7 @@ impl<'s> FastParser<'s> {
     pub(super) fn blocks(&mut self) -> Result<(), FallbackReason> {
         let marked = self.first_line()?;
         while let Some(column) = self.next_line() {
-            if column == 0 && self.rest(self.at).starts_with(b"...") {
+            if column == 0 && self.rest(self.offset).starts_with(b"...") {
                 return self.end_document();
             }
             self.line(column)?;
@@ -27,7 +27,7 @@ impl<'s> FastParser<'s> {
 
     fn end_blocks(&mut self) -> Result<(), FallbackReason> {
         while !self.frames.is_empty() {
-            self.settle()?;
+            self.finish_empty_value()?;
             self.close(None);
         }
         Ok(())
@@ -35,7 +35,7 @@ impl<'s> FastParser<'s> {
 
     /// `...`, after which kubectl drops everything.
     fn end_document(&mut self) -> Result<(), FallbackReason> {
-        let from = self.at;
+        let from = self.offset;
         self.end_blocks()?;
         self.end_line(from + 3)?;
         if self.tree.is_empty() {
@@ -49,9 +49,9 @@ impl<'s> FastParser<'s> {
 
     /// Reads a `---` that opens a chunk; returns whether there is one.
     fn first_line(&mut self) -> Result<bool, FallbackReason> {
-        let marked = self.rest(self.at).starts_with(b"---");
+        let marked = self.rest(self.offset).starts_with(b"---");
         if marked {
-            self.end_line(self.at + 3)?;
+            self.end_line(self.offset + 3)?;
         }
         Ok(marked)
     }
@@ -87,13 +87,13 @@ impl<'s> FastParser<'s> {
     /// Skips blank and comment lines, and returns the start of the next line.
     fn next_line(&mut self) -> Option<usize> {
         loop {
-            let offset = self.skip_indentation(self.at);
+            let offset = self.skip_indentation(self.offset);
             match self.bytes.get(offset)? {
-                b'\n' => self.at = offset + 1,
-                b'#' => self.at = (self.line_end(offset) + 1).min(self.bytes.len()),
+                b'\n' => self.offset = offset + 1,
+                b'#' => self.offset = (self.line_end(offset) + 1).min(self.bytes.len()),
                 _ => {
-                    let column = offset - self.at;
-                    self.at = offset;
+                    let column = offset - self.offset;
+                    self.offset = offset;
                     return Some(column);
                 }
             }
@@ -125,7 +125,7 @@ impl<'s> FastParser<'s> {
         } else {
             self.line_end(offset)
         };
-        self.at = (end + 1).min(self.bytes.len());
+        self.offset = (end + 1).min(self.bytes.len());
         Ok(())
     }
 
@@ -134,8 +134,8 @@ impl<'s> FastParser<'s> {
     }
 
     /// Completes a pending value that turned out to be empty.
-    fn settle(&mut self) -> Result<(), FallbackReason> {
-        match std::mem::replace(&mut self.owed, ExpectedNode::Nothing) {
+    fn finish_empty_value(&mut self) -> Result<(), FallbackReason> {
+        match std::mem::replace(&mut self.expected, ExpectedNode::Nothing) {
             ExpectedNode::Nothing => Ok(()),
             ExpectedNode::Item => Err("a dash without anything"),
             ExpectedNode::Value(_) if self.anchor.is_some() => Err("an anchor without a value"),
@@ -148,7 +148,7 @@ impl<'s> FastParser<'s> {
 
     /// Parses a line: a new entry, or the pending value of the previous line.
     fn line(&mut self, column: usize) -> Result<(), FallbackReason> {
-        let offset = self.at;
+        let offset = self.offset;
         let dash = self.is_dash(offset);
         loop {
             let Some(frame) = self.frames.last() else {
@@ -160,10 +160,10 @@ impl<'s> FastParser<'s> {
             };
             let sequence = frame.sequence;
             if column > frame.column {
-                if matches!(self.owed, ExpectedNode::Nothing) {
+                if matches!(self.expected, ExpectedNode::Nothing) {
                     return Err("a line that continues a value");
                 }
-                self.owed = ExpectedNode::Nothing;
+                self.expected = ExpectedNode::Nothing;
                 if !dash {
                     return self.item(offset, column);
                 }
@@ -171,19 +171,19 @@ impl<'s> FastParser<'s> {
                 break;
             }
             if column == frame.column && sequence == dash {
-                self.settle()?;
+                self.finish_empty_value()?;
                 break;
             }
             if column == frame.column && dash {
                 // A sequence may have the same indentation as its key.
-                if !matches!(self.owed, ExpectedNode::Value(_)) || self.anchor.is_some() {
+                if !matches!(self.expected, ExpectedNode::Value(_)) || self.anchor.is_some() {
                     return Err("a list among keys");
                 }
-                self.owed = ExpectedNode::Nothing;
+                self.expected = ExpectedNode::Nothing;
                 self.open(true, offset, column)?;
                 break;
             }
-            self.settle()?;
+            self.finish_empty_value()?;
             self.close(None);
         }
         if dash {
@@ -200,7 +200,7 @@ impl<'s> FastParser<'s> {
         loop {
             offset = self.skip_spaces(offset + 1);
             if self.is_end(offset) {
-                self.owed = ExpectedNode::Item;
+                self.expected = ExpectedNode::Item;
                 return self.end_line(offset);
             }
             if !self.is_dash(offset) {
@@ -214,9 +214,9 @@ impl<'s> FastParser<'s> {
     fn item(&mut self, offset: usize, column: usize) -> Result<(), FallbackReason> {
         match self.bytes.get(offset) {
             Some(b'&') => {
-                let offset = self.named(offset)?;
+                let offset = self.read_anchor(offset)?;
                 if self.is_end(offset) {
-                    self.owed = ExpectedNode::Item;
+                    self.expected = ExpectedNode::Item;
                     return self.end_line(offset);
                 }
                 self.node(offset)
@@ -250,17 +250,17 @@ impl<'s> FastParser<'s> {
         self.push_scalar(key, style, start, end);
         let mut offset = self.skip_spaces(colon + 1);
         if self.bytes.get(offset) == Some(&b'&') {
-            offset = self.named(offset)?;
+            offset = self.read_anchor(offset)?;
         }
         if self.is_end(offset) {
-            self.owed = ExpectedNode::Value(colon + 1);
+            self.expected = ExpectedNode::Value(colon + 1);
             return self.end_line(offset);
         }
         self.node(offset)
     }
 
     /// Reads an anchor; returns the beginning of its node.
-    fn named(&mut self, offset: usize) -> Result<usize, FallbackReason> {
+    fn read_anchor(&mut self, offset: usize) -> Result<usize, FallbackReason> {
         let (name, end) = self.name(offset)?;
         if self.anchor.is_some() {
             return Err("two anchors");

@@ -46,13 +46,13 @@ struct FastParser<'s> {
     text: &'s str,
     /// The text up to the end of the chunk.
     bytes: &'s [u8],
-    at: usize,
+    offset: usize,
     tree: Tree<'s>,
     problems: Vec<SyntaxProblem>,
     frames: Vec<PendingCollection>,
     /// Children of all open collections, in order.
     pending: Vec<NodeId>,
-    owed: ExpectedNode,
+    expected: ExpectedNode,
     /// An anchor whose node comes next.
     anchor: Option<Anchor>,
     /// The last node with each anchor.
@@ -63,17 +63,17 @@ struct FastParser<'s> {
 }
 
 /// Parses one chunk, or returns the reason for falling back.
-pub(super) fn read(text: &str, chunk: Span) -> Result<YamlDocument<'_>, FallbackReason> {
+pub(super) fn parse_chunk(text: &str, chunk: Span) -> Result<YamlDocument<'_>, FallbackReason> {
     bytes::check_characters(&text.as_bytes()[chunk.range()])?;
     let mut parser = FastParser {
         text,
         bytes: &text.as_bytes()[..chunk.end as usize],
-        at: chunk.start as usize,
+        offset: chunk.start as usize,
         tree: Tree::with_capacity(text, chunk.len(), false),
         problems: Vec::new(),
         frames: Vec::with_capacity(16),
         pending: Vec::with_capacity(64),
-        owed: ExpectedNode::Nothing,
+        expected: ExpectedNode::Nothing,
         anchor: None,
         anchors: HashMap::new(),
         merging: Vec::new(),

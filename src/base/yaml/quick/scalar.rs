@@ -73,7 +73,7 @@ impl<'s> FastParser<'s> {
         mut end: usize,
     ) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
-        while let Some((next, blank_lines)) = self.more(style, end, column) {
+        while let Some((next, blank_lines)) = self.find_continuation(style, end, column) {
             let (continuation, stop, colon) = self.plain(next);
             if colon.is_some() {
                 return Err("a key over several lines");
@@ -91,7 +91,7 @@ impl<'s> FastParser<'s> {
     }
 
     /// The next continuation line of a plain scalar, and the number of blank lines before it.
-    fn more(&self, style: Style, end: usize, column: usize) -> Option<(usize, usize)> {
+    fn find_continuation(&self, style: Style, end: usize, column: usize) -> Option<(usize, usize)> {
         let line_end = self.skip_spaces(end);
         if style != Style::Plain || self.bytes.get(line_end) != Some(&b'\n') {
             return None;
@@ -153,21 +153,21 @@ impl<'s> FastParser<'s> {
         offset: usize,
     ) -> Result<Option<ScannedScalar<'s>>, FallbackReason> {
         let ((text, end), style) = match self.bytes.get(offset) {
-            Some(b'"') => (self.double(offset + 1)?, Style::DoubleQuoted),
-            Some(b'\'') => (self.single(offset + 1)?, Style::SingleQuoted),
+            Some(b'"') => (self.double_quoted(offset + 1)?, Style::DoubleQuoted),
+            Some(b'\'') => (self.single_quoted(offset + 1)?, Style::SingleQuoted),
             _ => return Ok(None),
         };
         let is_key = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
         Ok(Some((text, style, end, is_key.then_some(end))))
     }
 
-    fn double(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
+    fn double_quoted(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
             let length =
                 memchr::memchr3(b'"', b'\\', b'\n', self.rest(from)).ok_or("open quotes")?;
             let stop = from + length;
-            append(&mut text, self.slice(from, stop));
+            append_text(&mut text, self.slice(from, stop));
             match self.bytes.get(stop) {
                 Some(b'"') => return Ok((text, stop + 1)),
                 Some(b'\\') => {
@@ -187,12 +187,12 @@ impl<'s> FastParser<'s> {
         }
     }
 
-    fn single(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
+    fn single_quoted(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
             let length = memchr::memchr2(b'\'', b'\n', self.rest(from)).ok_or("open quotes")?;
             let stop = from + length;
-            append(&mut text, self.slice(from, stop));
+            append_text(&mut text, self.slice(from, stop));
             match (self.bytes.get(stop), self.bytes.get(stop + 1)) {
                 (Some(b'\''), Some(b'\'')) => {
                     text.to_mut().push('\'');
@@ -214,10 +214,10 @@ impl<'s> FastParser<'s> {
         let chomping = self.bytes.get(start + 1).copied();
         let chomping = chomping.filter(|byte| matches!(byte, b'-' | b'+'));
         self.end_line(start + 1 + usize::from(chomping.is_some()))?;
-        let indentation = self.skip_spaces(self.at) - self.at;
+        let indentation = self.skip_spaces(self.offset) - self.offset;
         let (mut text, mut end, mut blank_lines) = (String::new(), start, 0_usize);
         loop {
-            let line = self.at;
+            let line = self.offset;
             let content = self.skip_spaces(line);
             let stop = match memchr::memchr(b'\n', self.rest(content)) {
                 Some(length) => content + length,
@@ -246,7 +246,7 @@ impl<'s> FastParser<'s> {
                 text.push_str(written.strip_suffix('\r').unwrap_or(written));
                 end = self.trimmed(content, stop).1;
             }
-            self.at = stop + 1;
+            self.offset = stop + 1;
         }
         if text.is_empty() {
             return Err("an empty block scalar");
@@ -266,7 +266,7 @@ impl<'s> FastParser<'s> {
     }
 }
 
-fn append<'s>(text: &mut Cow<'s, str>, run: &'s str) {
+fn append_text<'s>(text: &mut Cow<'s, str>, run: &'s str) {
     match text {
         Cow::Borrowed("") => *text = Cow::Borrowed(run),
         text => text.to_mut().push_str(run),

@@ -21,7 +21,7 @@ pub(super) fn is_known(architecture: &str) -> bool {
 }
 
 /// The architecture that was most likely meant.
-pub(in crate::check::rules) fn near(text: &str) -> Option<&'static str> {
+pub(in crate::check::rules) fn suggest_architecture(text: &str) -> Option<&'static str> {
     let lower = text.to_lowercase();
     let alias = ALIASES
         .iter()
@@ -31,7 +31,7 @@ pub(in crate::check::rules) fn near(text: &str) -> Option<&'static str> {
 }
 
 /// The values allowed in an image version's legacy `architectures` field.
-pub(super) fn allowed<'a>(vocabulary: &'a Vocabulary<'_>) -> impl Iterator<Item = &'a str> {
+pub(super) fn list_allowed<'a>(vocabulary: &'a Vocabulary<'_>) -> impl Iterator<Item = &'a str> {
     let known = vocabulary
         .is_empty()
         .then_some(ARCHITECTURES)

@@ -14,7 +14,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let definitions = view.profile.machine_capabilities.iter();
     for DuplicateName { index, name, first } in
-        duplicates::find(definitions.map(|definition| definition.name))
+        duplicates::find_duplicates(definitions.map(|definition| definition.name))
     {
         let message = format!(
             "capability {} is defined twice: names must be unique",

@@ -15,7 +15,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // With several architectures, `capability/missing-flavor-architecture` already reports this.
     let already_reported = view.vocabulary.architectures().len() > 1;
-    walk::flavors(view.profile, |path, flavor| {
+    walk::capability_flavors(view.profile, |path, flavor| {
         let checked = flavor
             .capabilities
             .iter()

@@ -21,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .map(|value| value.value)
             .collect();
-        let supported: BTreeSet<&str> = architecture::of_flavors(version, view.vocabulary)
+        let supported: BTreeSet<&str> = architecture::list_for_flavors(version, view.vocabulary)
             .iter()
             .map(|value| value.value)
             .collect();

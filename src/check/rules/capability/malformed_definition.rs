@@ -13,13 +13,13 @@ rule!(
 );
 
 /// The help for an invalid name or value.
-const FORM: &str =
+const SYNTAX_HELP: &str =
     "use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (index, definition) in view.vocabulary.definitions().iter().enumerate() {
-        name(definition, index, &paths::MACHINE_CAPABILITIES, reporter);
-        values(
+        check_name(definition, index, &paths::MACHINE_CAPABILITIES, reporter);
+        check_values(
             definition,
             &paths::MACHINE_CAPABILITIES.field(*definition.name),
             reporter,
@@ -27,7 +27,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn name(definition: &Definition<'_>, index: usize, path: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn check_name(
+    definition: &Definition<'_>,
+    index: usize,
+    path: &Path<'_>,
+    reporter: &mut Reporter<'_>,
+) {
     let name = definition.name;
     if name.is_empty() {
         let message = "the capability has no name, so no flavor and no machine type can refer to \
@@ -44,12 +49,12 @@ fn name(definition: &Definition<'_>, index: usize, path: &Path<'_>, reporter: &m
             FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(*name)
-                .help(FORM),
+                .help(SYNTAX_HELP),
         );
     }
 }
 
-fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn check_values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     let name = messages::quoted(*definition.name);
     if definition.values.is_empty() {
         let message = format!(
@@ -82,7 +87,7 @@ fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<
                 FindingBuilder::new(value.span, path.index(k), message)
                     .error(ErrorType::Invalid)
                     .value(value.value)
-                    .help(FORM),
+                    .help(SYNTAX_HELP),
             );
         }
     }

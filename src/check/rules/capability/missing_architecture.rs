@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::capability::missing_definition;
+use crate::check::rules::capability::depend_on_unnamed_definition;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     )
     .error(ErrorType::Required);
     report = match near.and_then(|near| vocabulary.get(near)) {
-        Some(definition) => edit::write_instead(
+        Some(definition) => edit::add_name_fix(
             report
                 .also(definition.name.span, "a similar name")
                 .help(format!("rename `{}` to `architecture`", *definition.name)),
@@ -39,5 +39,5 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              or `[amd64, arm64]`",
         ),
     };
-    reporter.report(missing_definition(report, view));
+    reporter.report(depend_on_unnamed_definition(report, view));
 }

@@ -18,7 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    walk::flavors(view, |path, flavor| {
+    walk::capability_flavors(view, |path, flavor| {
         if view.refused.touches(path)
             || !declared_values(&flavor.capabilities, ARCHITECTURE).is_empty()
         {

@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.item.release().has(Behavior::ReservedCapabilityPrefix) {
         return;
     }
-    let mut places = places(view);
+    let mut places = find_occurrences(view);
     for (i, definition) in view.profile.machine_capabilities.iter().enumerate() {
         let name = definition.name;
         let Some(unprefixed) = name.strip_prefix(PREFIX) else {
@@ -53,7 +53,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let edits = places
             .remove(*name)
             .filter(|_| is_available)
-            .map_or_else(Vec::new, |places| rename(view, &places, *name, unprefixed));
+            .map_or_else(Vec::new, |places| {
+                rename_capability(view, &places, *name, unprefixed)
+            });
         if !edits.is_empty() {
             // The fix is safe: the API server never accepted the old name, so no other object can
             // use it.
@@ -70,7 +72,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Collects all occurrences of capability names with the reserved prefix.
-fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
+fn find_occurrences<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
     let (profile, tree) = (view.written, &view.item.document.tree);
     let mut places: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
     let mut record = |name: &'t str, span: Span| {
@@ -86,7 +88,7 @@ fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
             record(capability.name.value, capability.name.span);
         }
     };
-    walk::flavors(profile, |_, flavor| record_all(&flavor.capabilities));
+    walk::capability_flavors(profile, |_, flavor| record_all(&flavor.capabilities));
     walk::machine_types(profile, |_, machine_type| {
         record_all(&machine_type.capabilities);
     });
@@ -118,10 +120,10 @@ fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
 }
 
 /// The edits that rename a capability; none if one of the places cannot be edited.
-fn rename(view: &ProfileView<'_>, places: &[Span], old: &str, new: &str) -> Vec<Edit> {
+fn rename_capability(view: &ProfileView<'_>, places: &[Span], old: &str, new: &str) -> Vec<Edit> {
     let edits: Option<Vec<Edit>> = places
         .iter()
         .map(|place| replace_name(view.item.text, *place, old, new))
         .collect();
-    edits.map(edit::sorted).unwrap_or_default()
+    edits.map(edit::sort_edits).unwrap_or_default()
 }

@@ -15,7 +15,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
-    walk::flavors(view, |path, flavor| {
+    walk::capability_flavors(view, |path, flavor| {
         let values = declared_values(&flavor.capabilities, ARCHITECTURE);
         let [first, .., last] = values else {
             return;

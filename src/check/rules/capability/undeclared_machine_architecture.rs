@@ -67,14 +67,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let report = report.help(format!(
             "add `architecture: [{legacy}]` to `capabilities` to match the legacy field"
         ));
-        let edit = declared(view, machine_type, legacy);
+        let edit = declare_architecture(view, machine_type, legacy);
         reporter.report(report.maybe_unsafe_fix(format!("add `architecture: [{legacy}]`"), edit));
     });
 }
 
 /// Builds the edit that copies the legacy architecture into the capabilities. It is unsafe because
 /// it changes which images match.
-fn declared(view: &ProfileView<'_>, machine_type: &MachineType<'_>, legacy: &str) -> Option<Edit> {
+fn declare_architecture(
+    view: &ProfileView<'_>,
+    machine_type: &MachineType<'_>,
+    legacy: &str,
+) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let node = machine_type
         .node

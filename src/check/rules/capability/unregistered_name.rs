@@ -1,7 +1,9 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
-use crate::check::rules::capability::{missing_definition, worker_capability, worker_names};
+use crate::check::rules::capability::{
+    depend_on_unnamed_definition, worker_capability, worker_names,
+};
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX;
@@ -85,6 +87,6 @@ fn check_capabilities(
         {
             report = report.unsafe_fix(format!("rename it to `{near}`"), vec![edit]);
         }
-        reporter.report(missing_definition(report, view));
+        reporter.report(depend_on_unnamed_definition(report, view));
     }
 }

@@ -30,7 +30,7 @@ fn check_capabilities(
 ) {
     for capability in capabilities {
         let Some(definition) = view.vocabulary.get(*capability.name) else {
-            worker_values(view, path, capability, reporter);
+            check_worker_values(view, path, capability, reporter);
             continue;
         };
         if capability
@@ -54,7 +54,7 @@ fn check_capabilities(
 }
 
 /// The values of a worker capability are fixed.
-fn worker_values(
+fn check_worker_values(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     capability: &Capability<'_>,
@@ -122,5 +122,5 @@ fn report(
         .value(value.value)
         .also(definition.name.span, format!("{name} is defined here"))
         .help(help);
-    edit::replace_by(report, view.item.text, *value, near)
+    edit::add_value_fix(report, view.item.text, *value, near)
 }

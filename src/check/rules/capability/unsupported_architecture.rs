@@ -20,7 +20,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .filter(|value| !architecture::is_known(value.value))
     {
-        let near = architecture::near(value.value).filter(|near| !is_defined(near));
+        let near = architecture::suggest_architecture(value.value).filter(|near| !is_defined(near));
         let path = paths::MACHINE_CAPABILITIES.field(ARCHITECTURE);
         let message = format!(
             "Gardener does not support architecture {}",
@@ -33,6 +33,6 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 "{}the architectures are `amd64` and `arm64`",
                 messages::did_you_mean(near)
             ));
-        reporter.report(edit::write_instead(report, view.item.text, *value, near));
+        reporter.report(edit::add_name_fix(report, view.item.text, *value, near));
     }
 }

@@ -18,14 +18,14 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, _, version| {
-        image_version(view, path, version, reporter);
+        check_image_version(view, path, version, reporter);
     });
     walk::first_machine_types(view, |path, machine_type| {
-        machine(view, path, machine_type, reporter);
+        check_machine_type(view, path, machine_type, reporter);
     });
 }
 
-fn image_version(
+fn check_image_version(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     version: &MachineImageVersion<'_>,
@@ -35,7 +35,7 @@ fn image_version(
         return;
     }
     let legacy = view.vocabulary.is_empty();
-    let allowed = || architecture::allowed(view.vocabulary);
+    let allowed = || architecture::list_allowed(view.vocabulary);
     let path = path.field("architectures");
     for (n, value) in version
         .architectures
@@ -77,7 +77,7 @@ fn image_version(
                 .iter()
                 .any(|value| value.value == near)
         };
-        let near = architecture::near(value.value)
+        let near = architecture::suggest_architecture(value.value)
             .filter(|near| architecture::is_allowed(view.vocabulary, near) && !is_listed(near));
         let mut report = FindingBuilder::new(value.span, path.index(n), message)
             .error(ErrorType::NotSupported)
@@ -89,11 +89,11 @@ fn image_version(
                 "capability definitions",
             );
         }
-        reporter.report(edit::replace_by(report, view.item.text, *value, near));
+        reporter.report(edit::add_value_fix(report, view.item.text, *value, near));
     }
 }
 
-fn machine(
+fn check_machine_type(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     machine_type: &MachineType<'_>,
@@ -106,7 +106,7 @@ fn machine(
     else {
         return;
     };
-    let near = architecture::near(value);
+    let near = architecture::suggest_architecture(value);
     let message = format!(
         "Gardener does not support architecture {} of machine type {}",
         messages::quoted(value),
@@ -120,5 +120,5 @@ fn machine(
             messages::did_you_mean(near)
         ));
     let old = Spanned::new(value, field.span);
-    reporter.report(edit::replace_by(report, view.item.text, old, near));
+    reporter.report(edit::add_value_fix(report, view.item.text, old, near));
 }

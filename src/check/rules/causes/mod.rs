@@ -15,7 +15,7 @@ use crate::base::source::{FileId, Place};
 use table::{CAUSES, CauseRelation};
 
 /// Maximum number of edit distance comparisons per object.
-const COMPARISONS: usize = 100_000;
+const MAX_COMPARISONS: usize = 100_000;
 
 /// The files of a run.
 type Files<'f, 's> = BTreeMap<FileId, &'f ParsedFile<'s>>;
@@ -47,7 +47,7 @@ pub fn link_causes<'f, 's: 'f>(
                 .collect(),
         );
         let causes: Vec<Option<FindingCause>> = (0..positions.len())
-            .map(|index| object_errors.cause_of(index).map(to_cause))
+            .map(|index| object_errors.find_cause(index).map(to_cause))
             .collect();
         for (index, cause) in positions.iter().zip(causes) {
             if let Some(finding) = findings.get_mut(*index) {
@@ -110,7 +110,7 @@ fn to_cause(finding: &Finding) -> FindingCause {
 struct LocatedError<'f> {
     finding: &'f Finding,
     /// The document and path of the primary location, then those of the labels.
-    shown: Vec<(SourceDocument, FieldPath)>,
+    locations: Vec<(SourceDocument, FieldPath)>,
 }
 
 /// A document.
@@ -137,7 +137,7 @@ impl<'f> LocatedError<'f> {
         };
         Self {
             finding,
-            shown: [finding.place]
+            locations: [finding.place]
                 .into_iter()
                 .chain(related)
                 .filter_map(path)
@@ -164,18 +164,21 @@ impl<'f> LocatedError<'f> {
 
     /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
     fn elements(&self, list: &str, related: bool) -> Vec<SharedLocation> {
-        let by_bytes = self.shown.iter().take(if related { usize::MAX } else { 1 });
+        let by_bytes = self
+            .locations
+            .iter()
+            .take(if related { usize::MAX } else { 1 });
         let by_bytes = by_bytes.filter_map(|(text, path)| {
             let path = match text {
                 SourceDocument::Own => spec_relative(path),
                 SourceDocument::Other(..) => path.steps(),
             };
-            Some(SharedLocation::Bytes(*text, element(path, list)?))
+            Some(SharedLocation::Bytes(*text, find_element_path(path, list)?))
         });
         // Indices in a merged profile differ from those in the manifest.
         let is_status = |step: &PathStep| step.name() == Some("status");
         let is_merged = self.finding.field.steps().iter().any(is_status);
-        let by_field = element(self.field(), list).filter(|_| !is_merged);
+        let by_field = find_element_path(self.field(), list).filter(|_| !is_merged);
         by_field
             .map(|path| SharedLocation::Bytes(SourceDocument::Own, path))
             .into_iter()
@@ -204,7 +207,7 @@ type Errors = Vec<(Place, usize)>;
 
 /// The errors of one object.
 struct ObjectErrors<'f> {
-    all: Vec<LocatedError<'f>>,
+    errors: Vec<LocatedError<'f>>,
     by_rule: BTreeMap<&'static str, Errors>,
     /// The first `Required` error for each field and location.
     missing: BTreeMap<(&'f [PathStep], Place), usize>,
@@ -213,18 +216,18 @@ struct ObjectErrors<'f> {
     /// Each rule's errors, indexed by what they can share with a consequence.
     indexes: BTreeMap<(&'static str, CauseRelation), BTreeMap<RelationKey<'f>, Errors>>,
     /// The remaining budget of edit distance comparisons.
-    left: usize,
+    remaining_comparisons: usize,
 }
 
 impl<'f> ObjectErrors<'f> {
     fn new(all: Vec<LocatedError<'f>>) -> Self {
         let mut object_errors = Self {
-            all: Vec::new(),
+            errors: Vec::new(),
             by_rule: BTreeMap::new(),
             missing: BTreeMap::new(),
             unreadable: BTreeMap::new(),
             indexes: BTreeMap::new(),
-            left: COMPARISONS,
+            remaining_comparisons: MAX_COMPARISONS,
         };
         for (index, located) in all.iter().enumerate() {
             let (finding, field) = (located.finding, located.field());
@@ -246,41 +249,41 @@ impl<'f> ObjectErrors<'f> {
             .by_rule
             .values_mut()
             .for_each(|errors| errors.sort());
-        object_errors.all = all;
+        object_errors.errors = all;
         object_errors
     }
 
-    fn cause_of(&mut self, index: usize) -> Option<&'f Finding> {
-        let finding = self.all.get(index)?.finding;
+    fn find_cause(&mut self, index: usize) -> Option<&'f Finding> {
+        let finding = self.errors.get(index)?.finding;
         if let Some(cause) = self.same_field_cause(index) {
             return Some(cause);
         }
         let (_, rows) = CAUSES.iter().find(|(rule, _)| rule.name == finding.rule)?;
         rows.iter()
-            .find_map(|(rule, place)| self.nearest(index, rule.name, *place))
+            .find_map(|(rule, place)| self.find_nearest(index, rule.name, *place))
     }
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
     /// `Invalid` explains `NotSupported`.
     fn same_field_cause(&self, index: usize) -> Option<&'f Finding> {
-        let located = self.all.get(index)?;
+        let located = self.errors.get(index)?;
         let (finding, field) = (located.finding, located.field());
         let missing = self.missing.get(&(field, finding.place));
         let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
         let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));
         let unreadable = unreadable.filter(|_| finding.error_type == Some(ErrorType::NotSupported));
-        Some(self.all.get(*missing.or(unreadable)?)?.finding)
+        Some(self.errors.get(*missing.or(unreadable)?)?.finding)
     }
 
     /// Returns the closest error of `rule` with the given relation.
-    fn nearest(
+    fn find_nearest(
         &mut self,
         position: usize,
         rule: &'static str,
         relation: CauseRelation,
     ) -> Option<&'f Finding> {
         let rule_errors = self.by_rule.get(rule)?;
-        let all = &self.all;
+        let all = &self.errors;
         let located = all.get(position)?;
         let index = self.indexes.entry((rule, relation)).or_insert_with(|| {
             let mut index: BTreeMap<RelationKey<'f>, Errors> = BTreeMap::new();
@@ -304,8 +307,8 @@ impl<'f> ObjectErrors<'f> {
                         .get(*cause)
                         .and_then(LocatedError::value)
                         .zip(located.value());
-                    self.left = self.left.saturating_sub(1);
-                    self.left > 0
+                    self.remaining_comparisons = self.remaining_comparisons.saturating_sub(1);
+                    self.remaining_comparisons > 0
                         && values.is_some_and(|(a, b)| match relation {
                             CauseRelation::OneTypo => differs_by_one_typo(a, b),
                             _ => near(a, [b]).is_some(),
@@ -314,22 +317,22 @@ impl<'f> ObjectErrors<'f> {
                 errors
                     .iter()
                     .filter(is_similar)
-                    .min_by_key(|error| distance(error.0, here))
+                    .min_by_key(|error| measure_distance(error.0, here))
             } else {
                 let after = errors.partition_point(|error| error.0 < here);
                 let around = errors.iter().skip(after.saturating_sub(1)).take(2);
-                around.min_by_key(|error| distance(error.0, here))
+                around.min_by_key(|error| measure_distance(error.0, here))
             };
             closest = closest
                 .into_iter()
                 .chain(candidate.copied())
-                .min_by_key(|error| distance(error.0, here));
+                .min_by_key(|error| measure_distance(error.0, here));
         }
         Some(all.get(closest?.1)?.finding)
     }
 }
 
-fn distance(a: Place, b: Place) -> (bool, u32) {
+fn measure_distance(a: Place, b: Place) -> (bool, u32) {
     (a.file != b.file, a.span.start.abs_diff(b.span.start))
 }
 
@@ -350,14 +353,14 @@ fn spec_relative(field: &FieldPath) -> &[PathStep] {
 }
 
 /// The path up to the element of a list.
-fn element(steps: &[PathStep], list: &str) -> Option<FieldPath> {
+fn find_element_path(steps: &[PathStep], list: &str) -> Option<FieldPath> {
     let index = steps
         .windows(2)
         .position(|pair| pair[0].name() == Some(list) && matches!(pair[1], PathStep::Index(_)))?;
     Some(FieldPath::of(&steps[..index + 2]))
 }
 
-fn prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
+fn list_prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
     (0..=steps.len()).map(|end| FieldPath::of(&steps[..end]))
 }
 
@@ -373,7 +376,7 @@ impl CauseRelation {
         let is_missing = cause.finding.error_type == Some(ErrorType::Required);
         let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
         let locations: Vec<SharedLocation> = match self {
-            Self::Near => prefixes(field)
+            Self::Near => list_prefixes(field)
                 .map(SharedLocation::Below)
                 .chain([SharedLocation::At(FieldPath::of(field))])
                 .collect(),
@@ -390,12 +393,12 @@ impl CauseRelation {
                 let name = last().map(|name| SharedLocation::Name(name.to_owned()));
                 name.into_iter().collect()
             }
-            Self::Shown => {
-                let bytes = cause.shown.first().cloned();
+            Self::Labelled => {
+                let bytes = cause.locations.first().cloned();
                 let location = bytes.map(|(text, path)| SharedLocation::Bytes(text, path));
                 location.into_iter().collect()
             }
-            Self::Place(list) => element(field, list)
+            Self::Place(list) => find_element_path(field, list)
                 .map(SharedLocation::At)
                 .into_iter()
                 .collect(),
@@ -425,11 +428,11 @@ impl CauseRelation {
         let field = located.field();
         let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
         let locations: Vec<SharedLocation> = match self {
-            Self::Near => prefixes(field)
+            Self::Near => list_prefixes(field)
                 .map(SharedLocation::At)
                 .chain([SharedLocation::Below(FieldPath::of(field))])
                 .collect(),
-            Self::Beside => prefixes(field).map(SharedLocation::At).collect(),
+            Self::Beside => list_prefixes(field).map(SharedLocation::At).collect(),
             Self::Definition => {
                 let names = field
                     .iter()
@@ -439,16 +442,18 @@ impl CauseRelation {
                     .map(|name| SharedLocation::Name(name.to_owned()))
                     .collect()
             }
-            Self::Shown => located
-                .shown
+            Self::Labelled => located
+                .locations
                 .iter()
                 .cloned()
                 .map(|(text, path)| SharedLocation::Bytes(text, path))
                 .collect(),
             Self::Place(list) => located
-                .shown
+                .locations
                 .iter()
-                .filter_map(|(_, path)| element(spec_relative(path), list).map(SharedLocation::At))
+                .filter_map(|(_, path)| {
+                    find_element_path(spec_relative(path), list).map(SharedLocation::At)
+                })
                 .collect(),
             Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
                 located.elements(list, true)

@@ -16,7 +16,7 @@ pub(super) enum CauseRelation {
     /// At the definition of a capability that the consequence mentions.
     Definition,
     /// At a location that the consequence also labels.
-    Shown,
+    Labelled,
     /// In the same entry of this list, by field path or source location.
     Entry(&'static str),
     /// Like `Entry`, with equal values.
@@ -48,8 +48,8 @@ pub(super) enum CauseRelation {
 }
 
 use CauseRelation::{
-    Alike, At, Beside, Definition, Empty, Ending, Entry, In, Lacks, Like, Nameless, Near, Needs,
-    OneTypo, Place, Same, Shown, Unnamed, Value,
+    Alike, At, Beside, Definition, Empty, Ending, Entry, In, Labelled, Lacks, Like, Nameless, Near,
+    Needs, OneTypo, Place, Same, Unnamed, Value,
 };
 
 /// For each rule, the rules that can cause its errors, most certain first.
@@ -127,7 +127,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     ),
     (
         &change::immutable_metadata::RULE,
-        &[(&shoot::missing_value::RULE, Shown)],
+        &[(&shoot::missing_value::RULE, Labelled)],
     ),
     (
         &change::machine_type_in_use::RULE,
@@ -439,12 +439,12 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &shoot::unsupported_cri::RULE,
         &[
             (&shoot::unsupported_value::RULE, Near),
-            (&shoot::missing_value::RULE, Shown),
+            (&shoot::missing_value::RULE, Labelled),
         ],
     ),
     (
         &shoot::malformed_kubernetes_version::RULE,
-        &[(&shoot::unknown_kubernetes_version::RULE, Shown)],
+        &[(&shoot::unknown_kubernetes_version::RULE, Labelled)],
     ),
     (
         &shoot::zone_without_subnet::RULE,

@@ -16,7 +16,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     if vocabulary.is_empty() || !view.written.machine_capabilities.is_empty() {
         return;
     }
-    let (flavors, types) = users(view.written);
+    let (flavors, types) = count_capability_users(view.written);
     let remaining = if flavors + types == 0 {
         String::new()
     } else {
@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 }
 
 /// Counts the image versions with flavors, and the machine types with capabilities.
-fn users(profile: &CloudProfile<'_>) -> (usize, usize) {
+fn count_capability_users(profile: &CloudProfile<'_>) -> (usize, usize) {
     let (mut versions, mut types) = (0, 0);
     walk::image_versions(profile, |_, _, version| {
         versions += usize::from(!version.capability_flavors.is_empty());

@@ -22,11 +22,11 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     let owner = if versions == 1 { "its" } else { "their" };
     let versions_get = format!(
         "{} a flavor for each of {owner} `architectures`",
-        gets(versions, "image version")
+        format_recipients(versions, "image version")
     );
     let types_get = format!(
         "{} `architecture` as a capability",
-        gets(types, "machine type")
+        format_recipients(types, "machine type")
     );
     let create_fails = "Creating the profile from this file would fail because flavors are \
         missing";
@@ -57,7 +57,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     );
 }
 
-fn gets(number: usize, noun: &str) -> String {
+fn format_recipients(number: usize, noun: &str) -> String {
     format!(
         "{} {}",
         messages::pluralize(number, noun),

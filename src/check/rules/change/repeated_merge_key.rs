@@ -32,12 +32,12 @@ pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut V
     let reported: HashSet<_> = errors.map(|finding| finding.place.span).collect();
     for repeated in repeated_keys(item.cursor()) {
         if is_rejected {
-            let report = describe(&repeated, "server-side apply rejects the manifest");
+            let report = report_repeated_key(&repeated, "server-side apply rejects the manifest");
             RULE.reporter_of(item, findings)
                 .report(report.severity(Severity::Error).origin(Origin::Decode));
         } else if !reported.contains(&repeated.key.span) {
             RULE.reporter_of(item, findings)
-                .report(describe(&repeated, MERGED));
+                .report(report_repeated_key(&repeated, MERGED));
         }
     }
 }
@@ -62,11 +62,11 @@ pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Find
     });
     for repeated in &repeated {
         RULE.reporter_of(item, findings)
-            .report(describe(repeated, MERGED));
+            .report(report_repeated_key(repeated, MERGED));
     }
 }
 
-fn describe(repeated: &RepeatedKey<'_>, effect: &str) -> FindingBuilder {
+fn report_repeated_key(repeated: &RepeatedKey<'_>, effect: &str) -> FindingBuilder {
     FindingBuilder::new(
         repeated.key.span,
         &repeated.entry,

@@ -32,7 +32,7 @@ pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<
 
 /// Replaces the rejections of changed dates in overrides that were already expired in `old`. The API
 /// server dropped such an override if it had expired before it was first applied.
-pub(crate) fn doubt_expired_overrides<'a>(
+pub(crate) fn downgrade_expired_overrides<'a>(
     old: &'a DecodedObject<'a>,
     new: &'a DecodedObject<'a>,
     now: Time,

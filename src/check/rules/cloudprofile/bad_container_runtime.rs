@@ -20,12 +20,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = path.field("cri");
         for (k, cri) in version.cri.iter().enumerate() {
             let path = path.index(k);
-            runtimes(cri, &path.field("containerRuntimes"), view.item, reporter);
+            check_runtimes(cri, &path.field("containerRuntimes"), view.item, reporter);
         }
     });
 }
 
-fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
+fn check_runtimes(
+    cri: &Cri<'_>,
+    path: &Path<'_>,
+    item: &DecodedObject<'_>,
+    reporter: &mut Reporter<'_>,
+) {
     for (index, runtime) in cri.container_runtimes.iter().enumerate() {
         let Some(fault) =
             unprefixed_fault(runtime).filter(|_| !(item.document.incomplete && runtime.is_empty()))
@@ -50,7 +55,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: 
                 ),
         );
     }
-    for repeated in duplicates::find(cri.container_runtimes.iter().copied()) {
+    for repeated in duplicates::find_duplicates(cri.container_runtimes.iter().copied()) {
         let message = format!(
             "container runtime `{}` is listed twice for `{}`",
             *repeated.name, *cri.name
@@ -58,7 +63,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: 
         let entry = path.index(repeated.index);
         let path = entry.field("type");
         let report = repeated.report(path, message).help("remove one of the two");
-        reporter.report(edit::without_repetition(
+        reporter.report(edit::add_duplicate_removal(
             report,
             item,
             path,

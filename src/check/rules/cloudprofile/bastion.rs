@@ -63,7 +63,7 @@ pub(super) fn report_unknown_name(
     .help(help)
     .needs(paths::SPEC.field(&list));
     let intended = messages::unique_closest_match(*name, names.iter().copied());
-    edit::write_instead(report, view.item.text, name, intended)
+    edit::add_name_fix(report, view.item.text, name, intended)
 }
 
 /// Looks up a machine image by name.
@@ -133,7 +133,7 @@ impl<'a, 't> BastionRequirements<'a, 't> {
     }
 
     /// Returns why a version cannot be used for the bastion.
-    pub(in crate::check::rules) fn fault(
+    pub(in crate::check::rules) fn find_problem(
         &self,
         version: &MachineImageVersion<'t>,
     ) -> Option<BastionImageProblem<'t>> {

@@ -13,7 +13,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {
         let cri = path.field("cri");
-        for repeated in duplicates::find(version.cri.iter().map(|cri| cri.name)) {
+        for repeated in duplicates::find_duplicates(version.cri.iter().map(|cri| cri.name)) {
             let message = format!(
                 "`{}` is listed twice for version `{}` of `{}`, but each `cri` name must be \
                  unique",
@@ -25,7 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let report = repeated
                 .report(path, message)
                 .help("merge the `containerRuntimes` of both into one entry");
-            reporter.report(edit::without_repetition(
+            reporter.report(edit::add_duplicate_removal(
                 report,
                 view.item,
                 path,

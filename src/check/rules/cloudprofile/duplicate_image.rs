@@ -16,7 +16,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let spec = view.spec();
     let list = spec.field("machineImages");
-    for repeated in duplicates::find(view.profile.machine_images.iter().map(|image| image.name)) {
+    for repeated in
+        duplicates::find_duplicates(view.profile.machine_images.iter().map(|image| image.name))
+    {
         let message = if repeated.name.is_empty() {
             "two machine images without a name count as the same image".to_owned()
         } else {

@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();
     let machine_types = spec.field("machineTypes");
     let names = profile.machine_types.iter().map(|entry| entry.name);
-    for repeated in duplicates::find(names) {
+    for repeated in duplicates::find_duplicates(names) {
         let path = machine_types.index(repeated.index);
         reporter.report(
             report(view, "machine type", &repeated, &path)
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let volume_types = spec.field("volumeTypes");
     let names = profile.volume_types.iter().map(|entry| entry.name);
     // The API server stops at the first duplicate.
-    if let Some(repeated) = duplicates::find(names).first() {
+    if let Some(repeated) = duplicates::find_duplicates(names).first() {
         let remaining = profile.volume_types.len() - repeated.index - 1;
         let remark = if remaining == 0 {
             String::new()
@@ -56,7 +56,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .map(|region| *region.name)
         .collect();
     // Unnamed regions and zones are reported as missing names, not as duplicates.
-    for repeated in duplicates::find(profile.regions.iter().map(|region| region.name))
+    for repeated in duplicates::find_duplicates(profile.regions.iter().map(|region| region.name))
         .iter()
         .filter(is_named)
     {
@@ -80,7 +80,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(has_unavailable_types)
             .map(|zone| *zone.name)
             .collect();
-        for repeated in duplicates::find(region.zones.iter().map(|zone| zone.name))
+        for repeated in duplicates::find_duplicates(region.zones.iter().map(|zone| zone.name))
             .iter()
             .filter(is_named)
         {
@@ -117,5 +117,5 @@ fn report(
         )
     };
     let report = repeated.report(path.field("name"), message);
-    edit::without_repetition(report, view.item, path, name.span)
+    edit::add_duplicate_removal(report, view.item, path, name.span)
 }

@@ -21,12 +21,12 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();
     if view.part.has_all_lists() {
-        kubernetes(view, &spec, reporter);
+        check_kubernetes_versions(view, &spec, reporter);
     }
-    images(view, &spec, reporter);
+    check_image_versions(view, &spec, reporter);
 }
 
-fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn check_kubernetes_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let kubernetes = spec.field("kubernetes");
     let list = kubernetes.field("versions");
     let versions = view
@@ -35,7 +35,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
         .iter()
         .map(|version| version.version);
     // Malformed versions are not also reported as duplicates.
-    for repeated in duplicates::find(versions)
+    for repeated in duplicates::find_duplicates(versions)
         .into_iter()
         .filter(|repeated| is_kubernetes_version(*repeated.name))
     {
@@ -52,7 +52,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
 
 /// The API server identifies versions by the string `<image>-<version>` across all images. Images
 /// added by a NamespacedCloudProfile are checked individually.
-fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn check_image_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let list = spec.field("machineImages");
     let mut seen: BTreeMap<String, (&str, Spanned<&str>)> = BTreeMap::new();
     let is_validated = |i: &usize| view.part.has_all_lists() || view.part.validates_image(*i);
@@ -78,7 +78,8 @@ fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) 
                 Entry::Vacant(entry) => _ = entry.insert((*image.name, version)),
                 Entry::Occupied(entry) => {
                     let (first_image, first) = *entry.get();
-                    let (message, help) = explain(entry.key(), first_image, *image.name, *version);
+                    let (message, help) =
+                        explain_duplicate(entry.key(), first_image, *image.name, *version);
                     reporter.report(
                         FindingBuilder::new(version.span, versions.index(j), message)
                             .error(ErrorType::Duplicate)
@@ -92,7 +93,12 @@ fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) 
     }
 }
 
-fn explain(key: &str, first_image: &str, image: &str, version: &str) -> (String, &'static str) {
+fn explain_duplicate(
+    key: &str,
+    first_image: &str,
+    image: &str,
+    version: &str,
+) -> (String, &'static str) {
     if first_image == image {
         let subject = if version.is_empty() {
             "an entry without a version".to_owned()

@@ -28,7 +28,7 @@ impl DuplicateName<'_> {
 }
 
 /// Returns all duplicates in list order.
-pub(in crate::check::rules) fn find<'t>(
+pub(in crate::check::rules) fn find_duplicates<'t>(
     names: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<DuplicateName<'t>> {
     let mut first: BTreeMap<&str, Spanned<&str>> = BTreeMap::new();

@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = path.field("version");
         if version.is_empty() {
             if !view.item.document.incomplete {
-                missing(image, version, &path, reporter);
+                report_missing_version(image, version, &path, reporter);
             }
         } else if Version::parse(*version).is_none() {
             let message = format!(
@@ -31,14 +31,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(version.span, path, message)
                     .error(ErrorType::Invalid)
                     .value(*version)
-                    .help(advice(*version)),
+                    .help(suggest_correction(*version)),
             );
         }
     });
 }
 
 /// The API server reports a missing version twice: as required and as invalid.
-fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn report_missing_version(
+    image: &str,
+    version: Spanned<&str>,
+    path: &Path<'_>,
+    reporter: &mut Reporter<'_>,
+) {
     let help = "set `version` to a version number such as `1.2.3`, or remove the entry";
     let message = format!("an entry of machine image `{image}` has no version");
     reporter.report(
@@ -58,7 +63,7 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
 }
 
 /// Returns help for an invalid version, based on what it most likely is.
-fn advice(version: &str) -> String {
+fn suggest_correction(version: &str) -> String {
     const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`. Use a version number \
      such as `1.2.3` here";
     let (core, suffix) = version

@@ -31,12 +31,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             *version.version(),
             image
         );
-        let span = fault(view.item.text, Spanned::new(text, constraint.span), &error);
+        let span = locate_error(view.item.text, Spanned::new(text, constraint.span), &error);
         reporter.report(
             FindingBuilder::new(span, path.field("kubeletVersionConstraint"), message)
                 .error(ErrorType::Invalid)
                 .value(text)
-                .help(advice(text, &error)),
+                .help(suggest_correction(text, &error)),
         );
     });
 }
@@ -48,7 +48,7 @@ fn is_about_range(text: &str, error: &ConstraintError) -> bool {
 }
 
 /// The span of the invalid part, or of the whole value if it cannot be located.
-fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span {
+fn locate_error(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span {
     if is_about_range(constraint.value, error) {
         return constraint.span;
     }
@@ -76,7 +76,7 @@ fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span
     located.unwrap_or(constraint.span)
 }
 
-fn advice(text: &str, error: &ConstraintError) -> &'static str {
+fn suggest_correction(text: &str, error: &ConstraintError) -> &'static str {
     match error {
         ConstraintError::TooLong { .. } | ConstraintError::TooManyAlternatives { .. } => {
             "specify only the bounds, such as `>= 1.30, < 1.34`"

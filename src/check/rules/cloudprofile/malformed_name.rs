@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    names::visit(view, |kind, name, path| {
+    names::visit_names(view, |kind, name, path| {
         if name.is_empty() || !kind.is_restricted() {
             return;
         }

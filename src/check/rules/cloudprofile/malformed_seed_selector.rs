@@ -27,11 +27,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let expressions = path.field("matchExpressions");
     for (index, requirement) in selector.match_expressions.iter().enumerate() {
-        expression(view, requirement, &expressions.index(index), reporter);
+        check_expression(view, requirement, &expressions.index(index), reporter);
     }
 }
 
-fn expression(
+fn check_expression(
     view: &ProfileView<'_>,
     requirement: &LabelRequirement<'_>,
     path: &Path<'_>,
@@ -78,7 +78,7 @@ fn expression(
             );
         }
         None if !cut_off(operator.is_empty()) => {
-            reporter.report(unknown_operator(view, *operator, path));
+            reporter.report(report_unknown_operator(view, *operator, path));
         }
         _ => {}
     }
@@ -93,7 +93,7 @@ fn expression(
 
 const OPERATORS: [&str; 4] = ["In", "NotIn", "Exists", "DoesNotExist"];
 
-fn unknown_operator(
+fn report_unknown_operator(
     view: &ProfileView<'_>,
     operator: Spanned<&str>,
     path: &Path<'_>,

@@ -12,7 +12,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    names::visit(view, |kind, name, path| {
+    names::visit_names(view, |kind, name, path| {
         if name.is_empty() {
             let message = format!(
                 "the {} is missing, so {}",

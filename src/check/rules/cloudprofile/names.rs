@@ -55,14 +55,14 @@ impl RequiredName {
 }
 
 /// Visits every name that the API server validates.
-pub(super) fn visit<'a>(
+pub(super) fn visit_names<'a>(
     view: &ProfileView<'a>,
     mut visit_name: impl FnMut(RequiredName, Spanned<&'a str>, &Path<'_>),
 ) {
     let mut visit_entry = |kind: RequiredName, name: Spanned<&'a str>, entry: &Path<'_>| {
         visit_name(kind, name, &entry.field(kind.field()));
     };
-    walk::images(view, |path, image| {
+    walk::machine_images(view, |path, image| {
         visit_entry(RequiredName::MachineImage, image.name, path);
     });
     walk::machine_types(view, |path, machine_type| {

@@ -30,11 +30,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .help("adding a Kubernetes version also fixes this error"),
         );
-    } else if let Some(invalid) = first_unreadable(versions.iter().map(|version| version.version)) {
+    } else if let Some(invalid) =
+        find_invalid_version(versions.iter().map(|version| version.version))
+    {
         let message = format!(
             "the API server cannot determine the latest Kubernetes version because {} is not a \
              version number",
-            named(*invalid)
+            describe_version(*invalid)
         );
         reporter.report(report(invalid, &kubernetes.field("versions"), message));
     }
@@ -44,26 +46,26 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // The API server stops at the first image for which it fails.
     let failing = view.profile.machine_images.iter().find_map(|image| {
         let versions = image.versions.iter().map(MachineImageVersion::version);
-        Some((image, first_unreadable(versions)?))
+        Some((image, find_invalid_version(versions)?))
     });
     if let Some((image, invalid)) = failing {
         let message = format!(
             "the API server cannot determine the latest version of machine image `{}`, because \
              {} is not a version number",
             *image.name,
-            named(*invalid)
+            describe_version(*invalid)
         );
         reporter.report(report(invalid, &spec.field("machineImages"), message));
     }
 }
 
-fn first_unreadable<'t>(
+fn find_invalid_version<'t>(
     mut versions: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Option<Spanned<&'t str>> {
     versions.find(|version| Version::parse(**version).is_none())
 }
 
-fn named(version: &str) -> String {
+fn describe_version(version: &str) -> String {
     if version.is_empty() {
         "an entry without a version".to_owned()
     } else {

@@ -54,5 +54,5 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .needs(paths::MACHINE_IMAGES);
     let intended = equivalent.or_else(|| messages::unique_closest_match(wanted, versions()));
     let old = Spanned::new(wanted, version.span);
-    reporter.report(edit::write_instead(report, view.item.text, old, intended));
+    reporter.report(edit::add_name_fix(report, view.item.text, old, intended));
 }

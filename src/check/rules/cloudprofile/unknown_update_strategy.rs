@@ -15,7 +15,7 @@ rule!(
 const STRATEGIES: [&str; 3] = ["patch", "minor", "major"];
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    walk::images(view, |path, image| {
+    walk::machine_images(view, |path, image| {
         let Some(strategy) = image
             .update_strategy
             .value

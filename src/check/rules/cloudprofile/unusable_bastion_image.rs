@@ -14,7 +14,7 @@ rule!(
 );
 
 /// Maximum number of versions explained.
-const MOST_LISTED: usize = 5;
+const MAX_LISTED: usize = 5;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some((name, wanted)) = bastion::requested_image(view.profile) else {
@@ -29,34 +29,34 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let Some(version) = bastion::find_version(image, text) else {
             return;
         };
-        let Some(fault) = requirements.fault(version) else {
+        let Some(fault) = requirements.find_problem(version) else {
             return;
         };
         let message = format!(
             "version `{text}` of machine image `{}` cannot be used for the bastion: {}",
             *name,
-            explain(&fault, &requirements, view)
+            explain_problem(&fault, &requirements, view)
         );
         let report = FindingBuilder::new(wanted.span, path.field("version"), message)
             .error(ErrorType::Invalid)
             .value(text);
         reporter.report(
             add_labels(report, version, &fault, &requirements)
-                .help(advice(&fault))
+                .help(suggest_remedy(&fault))
                 .needs(architecture_source(view)),
         );
         return;
     }
     let mut reasons = Vec::new();
     for version in image.versions.iter() {
-        let Some(fault) = requirements.fault(version) else {
+        let Some(fault) = requirements.find_problem(version) else {
             return;
         };
-        if reasons.len() < MOST_LISTED {
+        if reasons.len() < MAX_LISTED {
             reasons.push(format!(
                 "`{}` is unusable because {}",
                 *version.version(),
-                explain(&fault, &requirements, view)
+                explain_problem(&fault, &requirements, view)
             ));
         }
     }
@@ -95,7 +95,7 @@ fn architecture_source(view: &ProfileView<'_>) -> FieldPath {
     }
 }
 
-fn explain(
+fn explain_problem(
     fault: &BastionImageProblem<'_>,
     requirements: &BastionRequirements<'_, '_>,
     view: &ProfileView<'_>,
@@ -146,7 +146,7 @@ fn add_labels(
     }
 }
 
-fn advice(fault: &BastionImageProblem<'_>) -> &'static str {
+fn suggest_remedy(fault: &BastionImageProblem<'_>) -> &'static str {
     match fault {
         BastionImageProblem::Architecture(_) => {
             "use a version that supports the machine type's architecture, or a different machine \

@@ -13,11 +13,11 @@ rule!(
 );
 
 /// Boolean-like values.
-const ANSWERS: [&str; 8] = [
+const BOOLEANS: [&str; 8] = [
     "true", "false", "yes", "no", "enabled", "disabled", "on", "off",
 ];
 /// Name prefixes that suggest a flag.
-const QUESTIONS: [&str; 4] = ["supports", "has", "is", "no"];
+const FLAG_PREFIXES: [&str; 4] = ["supports", "has", "is", "no"];
 /// Value prefixes that express a negation.
 const NEGATIONS: [&str; 4] = ["no", "non", "not", "without"];
 
@@ -32,7 +32,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder> {
     let name = messages::quoted(*definition.name);
     let is_boolean = !definition.values.is_empty()
-        && definition.values.iter().all(|value| is_answer(value.value));
+        && definition
+            .values
+            .iter()
+            .all(|value| is_boolean_value(value.value));
     let consequence = "An image or machine type that works either way must list both \
         values, and a third option cannot be added";
     let (span, field, message) = if is_boolean {
@@ -56,9 +59,9 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
             ),
         )
     } else {
-        let prefix = QUESTIONS
+        let prefix = FLAG_PREFIXES
             .into_iter()
-            .find(|prefix| is_question(*definition.name, prefix))?;
+            .find(|prefix| has_word_prefix(*definition.name, prefix))?;
         (
             definition.name.span,
             "name",
@@ -74,19 +77,19 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
     Some(report.help(help))
 }
 
-fn is_answer(value: &str) -> bool {
-    ANSWERS
+fn is_boolean_value(value: &str) -> bool {
+    BOOLEANS
         .iter()
         .any(|boolean| value.eq_ignore_ascii_case(boolean))
 }
 
 /// `no-nvme` and `withoutTPM`, but neither `normal` nor `nonce`.
 fn is_negated(value: &str) -> bool {
-    NEGATIONS.iter().any(|word| is_question(value, word))
+    NEGATIONS.iter().any(|word| has_word_prefix(value, word))
 }
 
 /// `isMetal` and `has-gpu`, but neither `isolation` nor `hash`.
-fn is_question(name: &str, prefix: &str) -> bool {
+fn has_word_prefix(name: &str, prefix: &str) -> bool {
     let (Some(begin), Some(rest)) = (name.get(..prefix.len()), name.get(prefix.len()..)) else {
         return false;
     };
@@ -97,7 +100,7 @@ fn is_question(name: &str, prefix: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_negated, is_question};
+    use super::{has_word_prefix, is_negated};
 
     #[test]
     fn negation_prefixes_need_a_word_boundary() {
@@ -107,11 +110,11 @@ mod tests {
 
     #[test]
     fn flag_prefixes_need_a_word_boundary() {
-        assert!(is_question("isMetal", "is"));
-        assert!(is_question("has-gpu", "has"));
-        assert!(is_question("SupportsNVMe", "supports"));
-        assert!(!is_question("isolation", "is"));
-        assert!(!is_question("nodeType", "no"));
-        assert!(!is_question("é", "is"));
+        assert!(has_word_prefix("isMetal", "is"));
+        assert!(has_word_prefix("has-gpu", "has"));
+        assert!(has_word_prefix("SupportsNVMe", "supports"));
+        assert!(!has_word_prefix("isolation", "is"));
+        assert!(!has_word_prefix("nodeType", "no"));
+        assert!(!has_word_prefix("é", "is"));
     }
 }

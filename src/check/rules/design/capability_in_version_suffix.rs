@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut by_image: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         let traits: Vec<String> = Version::parse(*version.version())
-            .map_or_else(Vec::new, |parsed| traits(parsed.pre, &values));
+            .map_or_else(Vec::new, |parsed| find_traits(parsed.pre, &values));
         if !traits.is_empty() {
             let new = || SuffixedVersions {
                 path: path.field("version").into(),
@@ -62,7 +62,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the parts of a pre-release that denote hardware features.
-fn traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
+fn find_traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
     let parts = capability::traits::words(pre);
     parts
         .filter(|part| capability::traits::is_trait(part, values))

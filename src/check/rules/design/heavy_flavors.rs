@@ -14,9 +14,9 @@ rule!(
 );
 
 /// The average flavor size, in bytes, at which the rule applies.
-const HEAVY: u64 = 256;
+const MIN_AVERAGE_BYTES: u64 = 256;
 /// The total flavor size, in bytes, at which the rule applies.
-const FEW: u64 = 2 * 1024;
+const MIN_TOTAL_BYTES: u64 = 2 * 1024;
 /// Flavors must make up at least `1 / SHARE` of the object.
 const SHARE: u64 = 5;
 
@@ -32,7 +32,7 @@ struct CapabilityUsage {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut flavors = 0u64;
     let mut capabilities: BTreeMap<&str, CapabilityUsage> = BTreeMap::new();
-    walk::flavors(view.written, |path, flavor| {
+    walk::capability_flavors(view.written, |path, flavor| {
         flavors += 1;
         for capability in &flavor.capabilities {
             let first_use = || CapabilityUsage {
@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     });
     let bytes = measure::flavors_size(view.item);
-    if flavors == 0 || bytes < FEW || bytes / flavors < HEAVY {
+    if flavors == 0 || bytes < MIN_TOTAL_BYTES || bytes / flavors < MIN_AVERAGE_BYTES {
         return;
     }
     let size = view.item.size();

@@ -12,7 +12,7 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut known = BTreeMap::new();
-    walk::images(view.written, |path, image| {
+    walk::machine_images(view.written, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
         if *other == *image.name {
             return;

@@ -21,7 +21,7 @@ rule!(
 /// The redundant value lists of one image.
 struct RedundantLists<'t> {
     path: FieldPath,
-    at: Span,
+    span: Span,
     capabilities: BTreeSet<&'t str>,
     lists: usize,
     bytes: u64,
@@ -35,7 +35,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut by_image: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
-            let redundant = redundant(view.vocabulary, flavor);
+            let redundant = find_redundant(view.vocabulary, flavor);
             // Choose by name, so that the finding does not depend on key order.
             let Some(first) = redundant.iter().min_by_key(|capability| *capability.name) else {
                 continue;
@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .index(k)
                     .field(*first.name)
                     .into(),
-                at: first.name.span,
+                span: first.name.span,
                 capabilities: BTreeSet::new(),
                 lists: 0,
                 bytes: 0,
@@ -74,7 +74,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the capabilities that could be omitted. The architecture is deliberately excluded.
-fn redundant<'a, 't>(
+fn find_redundant<'a, 't>(
     vocabulary: &Vocabulary<'t>,
     flavor: &'a Flavor<'t>,
 ) -> Vec<&'a Capability<'t>> {
@@ -109,7 +109,7 @@ fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -
              same as omitting them. The lists waste {bytes}"
         ),
     };
-    let mut report = FindingBuilder::new(redundancy.at, redundancy.path, message)
+    let mut report = FindingBuilder::new(redundancy.span, redundancy.path, message)
         .value(redundancy.lists)
         .help(
             "omit the capability here and in `providerConfig`. The flavor will then also support \
@@ -122,7 +122,7 @@ fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -
     {
         report = report.also(definition.name.span, "the capability is defined here");
     }
-    let edits = edit::sorted(redundancy.edits);
+    let edits = edit::sort_edits(redundancy.edits);
     if edits.is_empty() {
         report
     } else {

@@ -55,7 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         let report = report(noun, *name, &path, *zone.name, unlisted());
                         let intended = messages::unique_closest_match(name.value, unlisted());
                         let text = view.item.text;
-                        reporter.report(edit::write_instead(report, text, *name, intended));
+                        reporter.report(edit::add_name_fix(report, text, *name, intended));
                     }
                 }
             }

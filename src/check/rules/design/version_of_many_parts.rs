@@ -19,7 +19,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(profile) = view.item.body.profile() else {
         return;
     };
-    walk::images(profile, |path, image| {
+    walk::machine_images(profile, |path, image| {
         // Other rules report versions that are not version numbers.
         let is_long =
             |text: &str| VersionPrefix::drops_parts(text) && Version::parse(text).is_some();
@@ -48,7 +48,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*written)
                 .help(format!(
                     "use at most two dots, as in {}",
-                    messages::quoted(&short(*written))
+                    messages::quoted(&shorten_version(*written))
                 ));
         if let Some((_, second)) = long.get(1) {
             report = report.also(second.version().span, "this version is also affected");
@@ -58,7 +58,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Replaces the dots after the third part with hyphens.
-fn short(version: &str) -> String {
+fn shorten_version(version: &str) -> String {
     let mut parts = version.splitn(4, '.');
     let first: Vec<&str> = parts.by_ref().take(3).collect();
     let rest = parts.next().unwrap_or_default().replace('.', "-");

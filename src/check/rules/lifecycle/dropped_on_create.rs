@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         // which static validation reports the empty list).
         let decided = view.old.is_some() || view.settings.operation == Operation::Create;
         if !decided && !view.item.document.incomplete {
-            emptied(view, *image, dropped, reporter);
+            check_emptied_list(view, *image, dropped, reporter);
         }
     }
     for version in &dropped {
@@ -51,7 +51,7 @@ fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBu
 }
 
 /// Reports a list that would be empty, and therefore rejected, on create.
-fn emptied(
+fn check_emptied_list(
     view: &ProfileView<'_>,
     image: Option<usize>,
     dropped: &[&DroppedVersion<'_, '_>],

@@ -15,12 +15,17 @@ rule!(
 const SOON: i64 = 365 * 24 * 60 * 60;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    walk::images(view.profile, |path, image| {
+    walk::machine_images(view.profile, |path, image| {
         // Find the latest expiration, unless some version never expires.
         let ends: Option<Vec<_>> = image
             .versions
             .iter()
-            .map(|version| Some((end(&version.expirable)?, &version.expirable)))
+            .map(|version| {
+                Some((
+                    find_final_expiration(&version.expirable)?,
+                    &version.expirable,
+                ))
+            })
             .collect();
         let Some((end, last)) = ends.and_then(|ends| ends.into_iter().max_by_key(|(end, _)| *end))
         else {
@@ -65,7 +70,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// When the version expires permanently: `Time::MIN` if it always was expired, `None` if it never
 /// does.
-fn end(version: &ExpirableVersion<'_>) -> Option<Time> {
+fn find_final_expiration(version: &ExpirableVersion<'_>) -> Option<Time> {
     let transitions = version.transitions();
     let (time, finally) = match transitions.last() {
         Some((time, to)) => (*time, *to),

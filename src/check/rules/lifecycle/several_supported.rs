@@ -15,12 +15,12 @@ rule!(
 
 /// The API server reports every pair. Above this many overlaps, a version gets one combined
 /// finding.
-const MOST_PEERS: usize = 20;
+const MAX_PEERS: usize = 20;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();
     walk::version_lists(view, |list, owner, versions| {
-        for overlaps in supported_overlaps_in(release, versions, view.settings.now, MOST_PEERS) {
+        for overlaps in supported_overlaps_in(release, versions, view.settings.now, MAX_PEERS) {
             let Some(subject) = versions.get(overlaps.subject) else {
                 continue;
             };

@@ -73,5 +73,5 @@ fn check_classification(
             messages::did_you_mean(near),
             messages::quoted_list(WRITABLE)
         ));
-    reporter.report(edit::replace_by(report, view.item.text, word, near));
+    reporter.report(edit::add_value_fix(report, view.item.text, word, near));
 }

@@ -20,7 +20,7 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();
     let Some(profile) = view.item.body.profile() else {
         let version = shoot_version(view.item.cursor());
-        if let Some(report) = describe(release, version, "spec.kubernetes.version") {
+        if let Some(report) = report_unsupported(release, version, "spec.kubernetes.version") {
             let breaks_cluster = view
                 .previous_release
                 .is_some_and(|previous| is_supported(previous, *version));
@@ -42,7 +42,7 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     });
     for (index, entry) in profile.kubernetes_versions.iter().enumerate() {
         let path = paths::KUBERNETES_VERSIONS.index(index);
-        if let Some(report) = describe(release, entry.version, path.field("version"))
+        if let Some(report) = report_unsupported(release, entry.version, path.field("version"))
             && (entry.classification_at(view.now).is_active() || used.contains(*entry.version))
         {
             reporter.report(report);
@@ -66,7 +66,7 @@ fn is_supported(release: GardenerRelease, version: &str) -> bool {
 }
 
 /// Returns a report if `release` is not known to support `version`.
-fn describe(
+fn report_unsupported(
     release: GardenerRelease,
     version: Spanned<&str>,
     path: impl Into<FieldPath>,

@@ -22,7 +22,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         (
             "metadata.generateName",
             meta.more().generate_name,
-            generated(*meta.more().generate_name),
+            complete_generated_name(*meta.more().generate_name),
         ),
     ];
     for (field, name, checked) in names {
@@ -49,7 +49,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The name that the API server validates for a `generateName`, which may end in `-` because a
 /// suffix is appended.
-fn generated(prefix: &str) -> String {
+fn complete_generated_name(prefix: &str) -> String {
     if prefix.len() < 2 || !prefix.ends_with('-') {
         return prefix.to_owned();
     }
@@ -71,7 +71,7 @@ fn generated(prefix: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::generated;
+    use super::complete_generated_name;
 
     #[test]
     fn a_prefix_is_checked_as_the_server_does() {
@@ -84,7 +84,7 @@ mod tests {
             ("aé-", "a?a"),
             ("a.-", "aa"),
         ] {
-            assert_eq!(generated(prefix), checked, "{prefix}");
+            assert_eq!(complete_generated_name(prefix), checked, "{prefix}");
         }
     }
 }

@@ -17,7 +17,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let mut known: BTreeMap<String, _> = inherited()
         .map(|image| (image.name.to_lowercase(), image.name))
         .collect();
-    walk::images(&view.own.child.spec, |path, image| {
+    walk::machine_images(&view.own.child.spec, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
         if *other == *image.name || inherited().any(|parent| *parent.name == *image.name) {
             return;

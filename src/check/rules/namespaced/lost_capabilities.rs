@@ -32,7 +32,7 @@ fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
         let names = names.filter(|name| **name != ARCHITECTURE);
         dropped.extend(names.map(|name| (name, FieldPath::from(path))));
     };
-    walk::flavors(profile, |path, flavor| collect(path, &flavor.capabilities));
+    walk::capability_flavors(profile, |path, flavor| collect(path, &flavor.capabilities));
     walk::machine_types(profile, |path, entry| {
         collect(&path.field("capabilities"), &entry.capabilities);
     });

@@ -14,7 +14,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !matches!(view.part, ValidatedPart::Merged) {
         return;
     }
-    walk::images(view, |path, image| {
+    walk::machine_images(view, |path, image| {
         if image.update_strategy.is_none() {
             reporter.report(
                 FindingBuilder::new(

@@ -12,7 +12,7 @@ use crate::base::model::schema;
 /// The fields other than the expiration date in which two versions differ: the stored one and the
 /// new one, both in the format of the parent. Absent and empty lists differ. Architectures that
 /// follow from flavors have no order.
-pub(super) fn differences(
+pub(super) fn find_changed_fields(
     old: (&DecodedObject<'_>, &MachineImageVersion<'_>),
     new: (&DecodedObject<'_>, &MachineImageVersion<'_>),
     capabilities: bool,
@@ -38,14 +38,14 @@ pub(super) fn differences(
         .iter()
         .all(|map| has_elements(map.get("architectures")));
     if capabilities {
-        flavors(&mut old_map, old.1);
-        flavors(&mut new_map, new.1);
+        normalize_flavors(&mut old_map, old.1);
+        normalize_flavors(&mut new_map, new.1);
     } else {
         old_map.remove("capabilityFlavors");
         new_map.remove("capabilityFlavors");
         if !written_architectures {
-            architectures(&mut old_map, old.1);
-            architectures(&mut new_map, new.1);
+            normalize_architectures(&mut old_map, old.1);
+            normalize_architectures(&mut new_map, new.1);
         }
     }
     let names = version_type
@@ -64,7 +64,7 @@ fn has_elements(list: Option<&Json>) -> bool {
 }
 
 /// Flavors that were written, else those that follow from the architectures.
-fn flavors(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
+fn normalize_flavors(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
     if has_elements(map.get("capabilityFlavors")) {
         return;
     }
@@ -88,7 +88,7 @@ fn flavors(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
 }
 
 /// The architectures as a set.
-fn architectures(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
+fn normalize_architectures(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
     let set: BTreeSet<&str> = version
         .architectures
         .iter()

@@ -16,12 +16,12 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let known = by_name(family.parent.profile.kubernetes_versions.iter());
+    let known = index_versions(family.parent.profile.kubernetes_versions.iter());
     walk::kubernetes_versions(&family.new.uniform, |path, version| {
         check_override(VersionOwner::Kubernetes, version, &known, path, reporter);
     });
     for (path, image, parent) in family.extended_images() {
-        let known = by_name(parent.versions.iter().map(|version| &version.expirable));
+        let known = index_versions(parent.versions.iter().map(|version| &version.expirable));
         let (owner, list) = (VersionOwner::Image(*image.name), path.field("versions"));
         for (index, version) in image.versions.iter().enumerate() {
             if !merge::says_more_than_a_date(version) {
@@ -32,7 +32,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn by_name<'a, 't: 'a>(
+fn index_versions<'a, 't: 'a>(
     versions: impl Iterator<Item = &'a ExpirableVersion<'t>>,
 ) -> BTreeMap<&'t str, &'a ExpirableVersion<'t>> {
     versions

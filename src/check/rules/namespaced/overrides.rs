@@ -51,7 +51,7 @@ pub enum ImageOverrideErrorKind<'a> {
 type Versions<'v, 't> = BTreeMap<&'v str, &'v MachineImageVersion<'t>>;
 
 /// Indexes images by name. The last duplicate wins.
-fn images<'v, 't>(
+fn index_images<'v, 't>(
     images: &'v [MachineImage<'t>],
 ) -> BTreeMap<&'v str, (&'v MachineImage<'t>, Versions<'v, 't>)> {
     let versions = |image: &'v MachineImage<'t>| {
@@ -70,7 +70,7 @@ fn images<'v, 't>(
 /// Returns what each image entry adds to the parent.
 #[must_use]
 pub fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
-    let parent = images(&family.parent.profile.machine_images);
+    let parent = index_images(&family.parent.profile.machine_images);
     let addition = |image: &MachineImage<'_>| match parent.get(*image.name) {
         None => ImageAddition::Image,
         Some((_, versions)) => {
@@ -96,11 +96,11 @@ pub(super) fn validate_overrides<'a>(
     own: &NamespacedView<'a>,
     family: &MergeResults<'a>,
 ) -> Vec<ImageOverrideError<'a>> {
-    let parent = images(&family.parent.profile.machine_images);
+    let parent = index_images(&family.parent.profile.machine_images);
     let none = Vec::new();
     let old = family.old.as_ref();
-    let stored = images(old.map_or(&none, |old| &old.uniform.machine_images.value));
-    let status = images(old.map_or(&none, |old| &old.merged.profile.machine_images.value));
+    let stored = index_images(old.map_or(&none, |old| &old.uniform.machine_images.value));
+    let status = index_images(old.map_or(&none, |old| &old.merged.profile.machine_images.value));
     let mut faults = Vec::new();
     for (index, image) in family.new.uniform.machine_images.iter().enumerate() {
         let Some((_, known)) = parent.get(*image.name) else {
@@ -133,7 +133,7 @@ pub(super) fn validate_overrides<'a>(
             let before = before.and_then(|(_, versions)| versions.get(name));
             match (before, own.old) {
                 (Some(before), Some(stored)) => {
-                    let fields = override_diff::differences(
+                    let fields = override_diff::find_changed_fields(
                         (stored.item, before),
                         (own.item, version),
                         !family.parent.vocabulary.is_empty(),
@@ -146,7 +146,7 @@ pub(super) fn validate_overrides<'a>(
                         );
                     }
                 }
-                _ => new_override(version)
+                _ => validate_new_override(version)
                     .into_iter()
                     .for_each(|kind| fault(version_index, kind)),
             }
@@ -166,7 +166,7 @@ pub(super) fn validate_overrides<'a>(
 }
 
 /// Validates a new override, which must set the expiration date and nothing else.
-fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideErrorKind<'a>> {
+fn validate_new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideErrorKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
         text.is_some_and(|text| !text.is_empty())
             .then_some(text.span)

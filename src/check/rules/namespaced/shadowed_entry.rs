@@ -30,7 +30,7 @@ struct NamedEntry<'t> {
     name: Spanned<&'t str>,
     node: Option<NodeId>,
     /// The defaulted fields.
-    filled: Vec<(&'static str, Json)>,
+    defaults: Vec<(&'static str, Json)>,
 }
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -57,7 +57,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_types
         .iter()
         .map(|element| after.machine_type(element));
-    shadows.list(
+    shadows.check_list(
         &["machineTypes"],
         parent_entries,
         own_entries,
@@ -68,7 +68,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let name = |name: &str| format!("volume type {}", messages::quoted(name));
     let [parent_entries, own_entries] =
         [parent, own].map(|profile| profile.volume_types.iter().map(volume_type));
-    shadows.list(
+    shadows.check_list(
         &["volumeTypes"],
         parent_entries,
         own_entries,
@@ -96,7 +96,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .map(|element| before.version(*image.name, element))
             .filter(|element| !element.name.is_empty());
         let name = |version: &str| VersionOwner::Image(*image.name).version(version);
-        shadows.list(
+        shadows.check_list(
             &["machineImages", "versions"],
             parent_entries,
             own_entries,
@@ -147,7 +147,7 @@ impl<'t> DefaultedArchitectures<'t> {
         NamedEntry {
             name: element.name,
             node: element.node,
-            filled: architecture.into_iter().chain([usable]).collect(),
+            defaults: architecture.into_iter().chain([usable]).collect(),
         }
     }
 
@@ -163,7 +163,7 @@ impl<'t> DefaultedArchitectures<'t> {
         NamedEntry {
             name: element.version(),
             node: element.expirable.node,
-            filled,
+            defaults: filled,
         }
     }
 }
@@ -172,7 +172,7 @@ fn volume_type<'t>(element: &VolumeType<'t>) -> NamedEntry<'t> {
     NamedEntry {
         name: element.name,
         node: element.node,
-        filled: vec![("usable", Json::from(element.usable.unwrap_or(true)))],
+        defaults: vec![("usable", Json::from(element.usable.unwrap_or(true)))],
     }
 }
 
@@ -184,7 +184,7 @@ struct ShadowReporter<'a, 'r, 'o> {
 
 impl ShadowReporter<'_, '_, '_> {
     /// Reports the entries of a list whose names the parent's list has too.
-    fn list<'t>(
+    fn check_list<'t>(
         &mut self,
         list: &[&str],
         parent: impl Iterator<Item = NamedEntry<'t>>,
@@ -199,8 +199,8 @@ impl ShadowReporter<'_, '_, '_> {
                 continue;
             };
             let (new, old) = (
-                fields(self.own, &own, list),
-                fields(self.parent, before, list),
+                collect_fields(self.own, &own, list),
+                collect_fields(self.parent, before, list),
             );
             self.reporter.report(report(
                 self.parent,
@@ -264,7 +264,11 @@ fn report(
 }
 
 /// The explicit and defaulted fields of an entry.
-fn fields(item: &DecodedObject<'_>, entry: &NamedEntry<'_>, list: &[&str]) -> Map<String, Json> {
+fn collect_fields(
+    item: &DecodedObject<'_>,
+    entry: &NamedEntry<'_>,
+    list: &[&str],
+) -> Map<String, Json> {
     let element = schema::root("CloudProfile")
         .and_then(|root| root.at(&["spec"]))
         .and_then(|spec| spec.at(list));
@@ -279,7 +283,7 @@ fn fields(item: &DecodedObject<'_>, entry: &NamedEntry<'_>, list: &[&str]) -> Ma
     });
     map.extend(
         entry
-            .filled
+            .defaults
             .iter()
             .map(|(name, value)| ((*name).to_owned(), value.clone())),
     );

@@ -20,8 +20,8 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             format!(
                 "the parent {} already defines {}: a NamespacedCloudProfile can map only the \
                  versions it adds",
-                names::parent(context.view),
-                names::version(key),
+                names::quote_parent(context.view),
+                names::describe_version(key),
             ),
             "remove this `providerConfig` entry. You do not need one to override the version's \
              expiration date",
@@ -33,7 +33,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::MachineTypeInParent(name) => (
             format!(
                 "the parent {} has machine type {}",
-                names::parent(context.view),
+                names::quote_parent(context.view),
                 messages::quoted(name)
             ),
             "remove the entry: only added machine types can be configured here",

@@ -18,7 +18,7 @@ rule!(
 );
 
 /// Maximum number of further pairs shown.
-const MORE: usize = 3;
+const MAX_FURTHER_PAIRS: usize = 3;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if view.config().is_none() {
@@ -53,7 +53,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 return;
             }
             let candidates = catalog.candidates(image, name, region).unwrap_or_default();
-            for pair in equal(&candidates, &mut rows) {
+            for pair in pair_equal_candidates(&candidates, &mut rows) {
                 if !(copied.contains(&pair.0) && copied.contains(&pair.1)) {
                     regions_by_pair.entry(pair).or_default().push(region);
                 }
@@ -87,14 +87,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             first,
             "this provider image has the same capabilities after defaulting",
         );
-        for (_, other) in regions_by_pair.keys().skip(1).take(MORE) {
+        for (_, other) in regions_by_pair.keys().skip(1).take(MAX_FURTHER_PAIRS) {
             report = report.also(*other, "this provider image matches equally well");
         }
-        reporter.report(report.help(unregistered(catalog.vocabulary(), view)));
+        reporter.report(report.help(build_help(catalog.vocabulary(), view)));
     }
 }
 
-fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
+fn build_help(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
     let general = "add the capability that distinguishes the provider images, or keep only one \
                    image";
     let mut builtin = view.provided.provider.lookup.vocabulary.iter();
@@ -111,7 +111,7 @@ fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> S
 }
 
 /// Pairs each duplicate candidate with the first that has the same values.
-fn equal<'a, 't>(
+fn pair_equal_candidates<'a, 't>(
     candidates: &[FlavorCandidate<'a, 't>],
     rows: &mut RowCache<'_, 'a, 't>,
 ) -> Vec<(Span, Span)> {

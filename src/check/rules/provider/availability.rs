@@ -8,7 +8,7 @@ use crate::check::rules::ProviderConfigView;
 /// The availability of machine classes by region.
 pub(super) struct RegionAvailability<'a> {
     /// For each region, the classes that are unavailable in all its zones.
-    nowhere: BTreeMap<&'a str, BTreeSet<usize>>,
+    unavailable: BTreeMap<&'a str, BTreeSet<usize>>,
 }
 
 impl<'a> RegionAvailability<'a> {
@@ -36,12 +36,14 @@ impl<'a> RegionAvailability<'a> {
             }
             nowhere.insert(*region.name, classes);
         }
-        Self { nowhere }
+        Self {
+            unavailable: nowhere,
+        }
     }
 
     /// Whether some machine type of a class is available in some zone of a region.
-    pub(super) fn in_region(&self, class: usize, region: &str) -> bool {
-        self.nowhere
+    pub(super) fn is_available(&self, class: usize, region: &str) -> bool {
+        self.unavailable
             .get(region)
             .is_none_or(|classes| !classes.contains(&class))
     }

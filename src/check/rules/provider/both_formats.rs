@@ -24,7 +24,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     else {
         return None;
     };
-    let version = names::version(key);
+    let version = names::describe_version(key);
     let (fields, note) = describe_legacy_fields(context);
     let flavors = context.entries().version.map(|entry| &entry.flavors);
     let (message, help, flavors) = match context.error.what {

@@ -16,9 +16,9 @@ rule!(
 const NAMED: usize = 5;
 
 /// The label for the list of allowed values.
-const ALLOWS: &str = "allowed values";
+const ALLOWED_LABEL: &str = "allowed values";
 
-pub(in crate::check::rules) fn value(
+pub(in crate::check::rules) fn report_value(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     noun: &str,
@@ -47,17 +47,17 @@ pub(in crate::check::rules) fn value(
             "use the settings of one of these: {}",
             messages::quoted_short_list(allowed.iter().copied(), NAMED)
         );
-        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWS);
+        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL);
     }
     // A pattern is not a value that a Shoot could use.
     let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
     let near = messages::did_you_mean(messages::closest_match(error.value, names()));
-    let report = report(error, &problem).help(format!("{near}{}", allows(allowed)));
+    let report = report(error, &problem).help(format!("{near}{}", describe_allowed(allowed)));
     let report = view.suggest_closest(report, error, names());
-    view.label_in_profile(report, span, ALLOWS)
+    view.label_in_profile(report, span, ALLOWED_LABEL)
 }
 
-pub(in crate::check::rules) fn no_policy(
+pub(in crate::check::rules) fn report_missing_policy(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     allowed: &[&str],
@@ -67,10 +67,14 @@ pub(in crate::check::rules) fn no_policy(
         "the server group of {} has no policy",
         view.describe_pool(error)
     );
-    view.label_in_profile(report(error, &problem).help(allows(allowed)), span, ALLOWS)
+    view.label_in_profile(
+        report(error, &problem).help(describe_allowed(allowed)),
+        span,
+        ALLOWED_LABEL,
+    )
 }
 
-pub(in crate::check::rules) fn lost_image(
+pub(in crate::check::rules) fn report_removed_image(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     image: &str,
@@ -99,7 +103,7 @@ fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
     )
 }
 
-fn allows(allowed: &[&str]) -> String {
+fn describe_allowed(allowed: &[&str]) -> String {
     if allowed.is_empty() {
         "remove the value, or allow it in the profile's `providerConfig`".to_owned()
     } else {

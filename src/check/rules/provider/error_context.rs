@@ -38,7 +38,7 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
 
     /// The extension, as the subject of a sentence.
     pub(super) fn extension(&self) -> String {
-        names::extension(self.view)
+        names::describe_extension(self.view)
     }
 
     /// Starts the report for the error.
@@ -49,7 +49,7 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
     /// Starts the report for the error at a better location.
     pub(super) fn report_at(&self, span: Span, mut message: String) -> FindingBuilder {
         let (provider, path) = (self.view.provided.provider, &self.error.field);
-        let (extension, kind) = (self.extension(), names::kind(self.view));
+        let (extension, kind) = (self.extension(), names::object_kind(self.view));
         match provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {}
             ValidatingComponent::Controller => message.push_str(&format!(
@@ -96,7 +96,7 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
     pub(super) fn consequence_suffix(&self) -> String {
         match self.view.provided.provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
-                let (extension, kind) = (self.extension(), names::kind(self.view));
+                let (extension, kind) = (self.extension(), names::object_kind(self.view));
                 format!(", so {extension} rejects the {kind}")
             }
             ValidatingComponent::Controller | ValidatingComponent::Nobody => String::new(),

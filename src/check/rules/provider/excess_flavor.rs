@@ -19,17 +19,17 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::ExcessFlavor {
             of,
             flavor: ref capabilities,
-        } => flavor(context, of, capabilities),
+        } => report_flavor(context, of, capabilities),
         WebhookErrorKind::ExcessArchitecture {
             of,
             architecture: name,
             region,
-        } => architecture(context, of, name, region),
+        } => report_architecture(context, of, name, region),
         _ => return None,
     })
 }
 
-fn flavor<'a>(
+fn report_flavor<'a>(
     context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
@@ -37,15 +37,15 @@ fn flavor<'a>(
     let message = format!(
         "`providerConfig` has {} for {}, which `spec.machineImages` does not list: {} rejects \
          the {}",
-        names::flavor(flavor),
-        names::version(key),
+        names::describe_flavor(flavor),
+        names::describe_version(key),
         context.extension(),
-        names::kind(context.view)
+        names::object_kind(context.view)
     );
     let report = context
         .report(message)
         .help("add an identical flavor to `spec.machineImages`, or remove this flavor");
-    match context.index().nearest_core(key, flavor) {
+    match context.index().find_closest_listed(key, flavor) {
         Some((nearest, difference)) => {
             report.also(nearest.at, format!("closest match: {difference}"))
         }
@@ -53,7 +53,7 @@ fn flavor<'a>(
     }
 }
 
-fn architecture<'a>(
+fn report_architecture<'a>(
     context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     architecture: &str,
@@ -65,7 +65,7 @@ fn architecture<'a>(
     });
     let message = format!(
         "`providerConfig` has a provider image with architecture {name} for {}{region_suffix}",
-        names::version(key)
+        names::describe_version(key)
     );
     let core = context.index().core(key);
     let report = |message: String| context.report(message).value(architecture);
@@ -100,7 +100,7 @@ fn architecture<'a>(
     report(format!(
         "{message}, which {list} do not include: {} rejects the {}",
         context.extension(),
-        names::kind(context.view)
+        names::object_kind(context.view)
     ))
     .also(span, "listed here")
     .help(format!(

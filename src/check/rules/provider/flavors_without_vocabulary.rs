@@ -24,13 +24,13 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         context.report(format!(
             "{} has `capabilityFlavors` in `providerConfig`, but {definer} defines no \
              capabilities, so no flavor can be selected",
-            names::version(key)
+            names::describe_version(key)
         ))
     };
     Some(match context.view.parent {
-        Some(_) => report(&format!("the parent {}", names::parent(context.view))).help(format!(
-            "write {legacy} directly on the version: the parent is in the legacy format"
-        )),
+        Some(_) => report(&format!("the parent {}", names::quote_parent(context.view))).help(
+            format!("write {legacy} directly on the version: the parent is in the legacy format"),
+        ),
         None => report("`spec.machineCapabilities`")
             .help(format!(
                 "define every capability in `spec.machineCapabilities`, or write {legacy} \

@@ -20,13 +20,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         && provider.fields.in_region.is_some()
         && view.vocabulary.is_empty()
     {
-        versions(view, reporter);
+        check_legacy_versions(view, reporter);
     }
     if provider.adjust.is_none() || provider.fields.architecture != ArchitectureAt::Region {
         return;
     }
     for (position, _, version) in view.entries() {
-        for (mapping_position, region) in region_mapping::all(version) {
+        for (mapping_position, region) in region_mapping::list_mappings(version) {
             // Decoding drops this value, so read it from the source.
             let range = region.architecture.span.range();
             let text = view.item.text.get(range).unwrap_or_default();
@@ -48,7 +48,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             let report = FindingBuilder::new(
                 region.architecture.span,
                 mapping_position
-                    .below(entry_path(position))
+                    .to_path(entry_path(position))
                     .field("architecture"),
                 message,
             );
@@ -58,7 +58,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Reports non-amd64 versions for providers whose legacy format always uses a region's first image.
-fn versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+fn check_legacy_versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for (image_index, image) in view.written.machine_images.iter().enumerate() {

@@ -74,7 +74,7 @@ fn report_missing(
             let message = format!(
                 "{}{} has no provider image in any region: `regions` is missing or empty",
                 entries.flavor.map_or("", |_| "a flavor of "),
-                names::version(key)
+                names::describe_version(key)
             );
             let report = context.report_legacy_field(message);
             report.help("list each region with its provider image in `regions`")

@@ -45,7 +45,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The versions of the object's own `providerConfig` that lose entries in the merge.
-pub(super) fn versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
+pub(super) fn list_dropped_versions<'a>(
+    view: &ProviderConfigView<'a>,
+) -> BTreeSet<(&'a str, &'a str)> {
     child_losses(view)
         .into_iter()
         .map(|lost| (*lost.image.name, *lost.version.version))
@@ -104,7 +106,7 @@ fn report_child_losses(
     let message = format!(
         "merging with the parent drops {entries} of {version}. {reason}. Shoots that use this \
          NamespacedCloudProfile cannot find {owner} provider images{}",
-        architectures(view, losses)
+        describe_architectures(view, losses)
     );
     let mut report = FindingBuilder::new(
         first.version.version.span,
@@ -143,7 +145,7 @@ fn report_parent_losses(
          NamespacedCloudProfile cannot find the dropped provider images{}",
         names::describe_names("version", versions, NAMED),
         messages::quoted(image),
-        architectures(view, losses)
+        describe_architectures(view, losses)
     );
     let report = match own {
         Some((index, own)) => {
@@ -184,7 +186,7 @@ fn label_kept_entry(
 }
 
 /// Lists the lost architectures, for providers that set them per version.
-fn architectures(view: &ProviderConfigView<'_>, losses: &[LostEntry<'_, '_>]) -> String {
+fn describe_architectures(view: &ProviderConfigView<'_>, losses: &[LostEntry<'_, '_>]) -> String {
     if view.provided.provider.fields.architecture != ArchitectureAt::Version {
         return String::new();
     }

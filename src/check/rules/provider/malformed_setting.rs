@@ -77,7 +77,7 @@ fn report_unsupported(
         messages::quoted_list(known.iter().copied())
     ));
     let old = Spanned::new(value, context.error.span);
-    edit::replace_by(report, context.view.item.text, old, near)
+    edit::add_value_fix(report, context.view.item.text, old, near)
 }
 
 /// Returns the description of a format, and its help.

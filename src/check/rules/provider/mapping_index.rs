@@ -20,11 +20,11 @@ use crate::gardener::provider::mapping::{
 use super::names;
 
 /// Maximum number of flavors searched for the closest match.
-const MOST_FLAVORS: usize = 100;
+const MAX_FLAVORS: usize = 100;
 /// Maximum number of names listed.
 const NAMED: usize = 5;
 /// Maximum number of findings per profile that show the closest match.
-const MOST_EXPLAINED: usize = 200;
+const MAX_EXPLAINED: usize = 200;
 
 /// The versions of a `providerConfig` image, keyed by parsed version.
 type Spellings<'a> = BTreeMap<ParsedVersion<'a>, &'a ProviderVersion<'a>>;
@@ -39,11 +39,11 @@ pub(super) struct MappingIndex<'a> {
     /// missing.
     unreadable: BTreeSet<&'a str>,
     /// Whether an entire image may be undecodable.
-    lost_image: bool,
+    has_undecodable_image: bool,
     /// The versions in `spec.machineImages` with undecodable flavors.
-    lost_flavors: BTreeSet<(&'a str, &'a str)>,
+    undecodable_flavors: BTreeSet<(&'a str, &'a str)>,
     /// Whether the capability definitions have undecodable parts.
-    lost_vocabulary: bool,
+    has_undecodable_vocabulary: bool,
     /// The flavors that the mutating webhook copied into `spec.machineImages`.
     copied: BTreeSet<Span>,
     /// Built on first use, keyed by image.
@@ -67,11 +67,11 @@ impl<'a> MappingIndex<'a> {
             core: index_versions(view.core),
             parent: parent.unwrap_or_default(),
             unreadable: BTreeSet::new(),
-            lost_image: false,
-            lost_flavors: problem_paths()
-                .filter_map(|path| lost_flavor(view, path))
+            has_undecodable_image: false,
+            undecodable_flavors: problem_paths()
+                .filter_map(|path| find_flavor_owner(view, path))
                 .collect(),
-            lost_vocabulary: problem_paths()
+            has_undecodable_vocabulary: problem_paths()
                 .any(|path| path.after(["spec", "machineCapabilities"]).is_some()),
             copied: if is_mutated {
                 view.flavor_spans()
@@ -99,7 +99,7 @@ impl<'a> MappingIndex<'a> {
                 // The problem affects `providerConfig` itself, `machineImages`, or a possibly
                 // misspelled top-level key.
                 let names = steps.iter().filter_map(PathStep::name);
-                index.lost_image |=
+                index.has_undecodable_image |=
                     names.clone().count() < 2 || names.take(1).eq(["machineImages"]);
             }
         }
@@ -108,13 +108,16 @@ impl<'a> MappingIndex<'a> {
 
     /// Whether the image was fully decoded, so that a missing entry really is missing.
     pub(super) fn is_decoded(&self, key: ImageVersionName<'_>) -> bool {
-        !(self.unreadable.contains(key.image) || self.lost_image && self.image(key).is_none())
+        !(self.unreadable.contains(key.image)
+            || self.has_undecodable_image && self.image(key).is_none())
     }
 
     /// Whether the image, its flavors in `spec.machineImages` and the capability definitions were
     /// fully decoded.
     pub(super) fn are_flavors_decoded(&self, key: ImageVersionName<'_>) -> bool {
-        self.is_decoded(key) && !self.lost_vocabulary && !self.lost_flavors.contains(&key.key())
+        self.is_decoded(key)
+            && !self.has_undecodable_vocabulary
+            && !self.undecodable_flavors.contains(&key.key())
     }
 
     /// Whether the webhook copied this flavor into `spec.machineImages`, where core validation
@@ -124,9 +127,9 @@ impl<'a> MappingIndex<'a> {
     }
 
     /// Takes one unit from the budget for closest matches, and returns whether any was left.
-    pub(super) fn explains_one_more(&self) -> bool {
+    pub(super) fn spend_explanation(&self) -> bool {
         self.explained.set(self.explained.get() + 1);
-        self.explained.get() <= MOST_EXPLAINED
+        self.explained.get() <= MAX_EXPLAINED
     }
 
     /// Returns the first `providerConfig` version that parses to the same version.
@@ -137,7 +140,9 @@ impl<'a> MappingIndex<'a> {
     ) -> Option<&'a ProviderVersion<'a>> {
         let spellings = self.spellings.get_or_init(|| {
             let images = self.images.iter();
-            images.map(|image| (image.at, spellings(image))).collect()
+            images
+                .map(|image| (image.at, index_spellings(image)))
+                .collect()
         });
         spellings
             .get(&image.at)?
@@ -172,7 +177,7 @@ impl<'a> MappingIndex<'a> {
     }
 
     /// Returns the most similar `providerConfig` flavor, and a description of the difference.
-    pub(super) fn nearest(
+    pub(super) fn find_closest_mapped(
         &self,
         key: ImageVersionName<'_>,
         flavor: &Capabilities<'a>,
@@ -185,13 +190,16 @@ impl<'a> MappingIndex<'a> {
             .flat_map(|entry| entry.flavors.iter());
         let distance =
             |other: &&ProviderFlavor<'a>| mapping.layout.differing(&row, &mapping.row(other)).len();
-        let nearest = flavors.take(MOST_FLAVORS).min_by_key(distance)?;
-        Some((nearest, self.difference(flavor, &nearest.capabilities)))
+        let nearest = flavors.take(MAX_FLAVORS).min_by_key(distance)?;
+        Some((
+            nearest,
+            self.describe_difference(flavor, &nearest.capabilities),
+        ))
     }
 
     /// Returns the most similar flavor in `spec.machineImages`, and a description of the
     /// difference.
-    pub(super) fn nearest_core(
+    pub(super) fn find_closest_listed(
         &self,
         key: ImageVersionName<'_>,
         flavor: &Capabilities<'a>,
@@ -199,16 +207,19 @@ impl<'a> MappingIndex<'a> {
         let layout = &self.mapping.as_ref()?.layout;
         let row = layout.row(flavor);
         let flavors = self.core(key)?.capability_flavors.iter();
-        let nearest = flavors.take(MOST_FLAVORS).min_by_key(|other| {
+        let nearest = flavors.take(MAX_FLAVORS).min_by_key(|other| {
             layout
                 .differing(&row, &layout.row(&other.capabilities))
                 .len()
         })?;
-        Some((nearest, self.difference(flavor, &nearest.capabilities)))
+        Some((
+            nearest,
+            self.describe_difference(flavor, &nearest.capabilities),
+        ))
     }
 
     /// Describes how `other` differs from `wanted`. Empty if they are equal.
-    fn difference(&self, wanted: &Capabilities<'a>, other: &Capabilities<'a>) -> String {
+    fn describe_difference(&self, wanted: &Capabilities<'a>, other: &Capabilities<'a>) -> String {
         let Some(mapping) = &self.mapping else {
             return String::new();
         };
@@ -239,7 +250,7 @@ impl<'a> MappingIndex<'a> {
     }
 }
 
-fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
+fn index_spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
     let mut spellings = BTreeMap::new();
     for version in image.versions.iter() {
         let written = *version.version;
@@ -252,7 +263,10 @@ fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
 }
 
 /// Returns the image and version if the path points into its flavors.
-fn lost_flavor<'a>(view: &ProviderConfigView<'a>, path: &FieldPath) -> Option<(&'a str, &'a str)> {
+fn find_flavor_owner<'a>(
+    view: &ProviderConfigView<'a>,
+    path: &FieldPath,
+) -> Option<(&'a str, &'a str)> {
     let (image, steps) = element(path.after(["spec"])?, "machineImages")?;
     let (version, steps) = element(steps, "versions")?;
     let image = view.written.machine_images.get(image)?;

@@ -27,7 +27,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             let fields = context.view.provided.provider.fields.references;
             let message = format!(
                 "{} has no image reference in `providerConfig`: it has neither flavors nor {}{}",
-                names::version(key),
+                names::describe_version(key),
                 if fields.is_empty() {
                     messages::quoted("regions")
                 } else {
@@ -71,7 +71,7 @@ fn describe_entry(context: &ErrorContext<'_, '_>) -> String {
     match (entries.flavor, entries.name()) {
         (Some(flavor), Some(name)) => format!(
             "flavor {} of {name}",
-            names::capabilities(&flavor.capabilities)
+            names::format_capabilities(&flavor.capabilities)
         ),
         (_, Some(name)) => name,
         (_, None) => "an entry".to_owned(),

@@ -33,7 +33,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             .map_or("", |value| value.value);
         format!("architecture {}", messages::quoted(architecture))
     } else {
-        names::flavor(flavor)
+        names::describe_flavor(flavor)
     };
     let region = regions.first.first()?;
     let several = regions.count() > 1;
@@ -41,7 +41,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let message = format!(
         "{subject} of {} has no provider image in region{} {names}. All variants of a version \
          must cover the same regions, or {} rejects the profile",
-        names::version(key),
+        names::describe_version(key),
         if several { "s" } else { "" },
         context.extension()
     );

@@ -11,7 +11,7 @@ use crate::gardener::provider::fault::ImageVersionName;
 const SHOWN: usize = 8;
 
 /// Describes an image or image version.
-pub(super) fn version(key: ImageVersionName<'_>) -> String {
+pub(super) fn describe_version(key: ImageVersionName<'_>) -> String {
     if key.version.is_empty() {
         format!("image {}", messages::quoted(key.image))
     } else {
@@ -20,7 +20,7 @@ pub(super) fn version(key: ImageVersionName<'_>) -> String {
 }
 
 /// The extension, as the subject of a sentence.
-pub(super) fn extension(view: &ProviderConfigView<'_>) -> String {
+pub(super) fn describe_extension(view: &ProviderConfigView<'_>) -> String {
     match view.title() {
         // Unquoted, the name reads as an adjective.
         "local" => "the `local` extension".to_owned(),
@@ -28,12 +28,12 @@ pub(super) fn extension(view: &ProviderConfigView<'_>) -> String {
     }
 }
 
-pub(super) fn kind(view: &ProviderConfigView<'_>) -> &'static str {
+pub(super) fn object_kind(view: &ProviderConfigView<'_>) -> &'static str {
     view.item.object.kind.as_str()
 }
 
 /// The parent's quoted name.
-pub(super) fn parent(view: &ProviderConfigView<'_>) -> String {
+pub(super) fn quote_parent(view: &ProviderConfigView<'_>) -> String {
     messages::quoted(
         view.parent
             .map_or("", |parent| *parent.item.object.meta.name),
@@ -41,33 +41,33 @@ pub(super) fn parent(view: &ProviderConfigView<'_>) -> String {
 }
 
 /// A capability map as it would be written on one line.
-pub(super) fn capabilities(map: &Capabilities<'_>) -> String {
+pub(super) fn format_capabilities(map: &Capabilities<'_>) -> String {
     let format_capability = |capability: &Capability<'_>| {
         format!(
             "{}: [{}]",
             *capability.name,
-            join_truncated(capability.values.iter().map(|value| value.value))
+            join_with_ellipsis(capability.values.iter().map(|value| value.value))
         )
     };
     format!(
         "`{{{}}}`",
-        join_truncated(map.iter().map(format_capability))
+        join_with_ellipsis(map.iter().map(format_capability))
     )
 }
 
 /// Joins the first few parts. Unlike a list of names, YAML in a message ends with an ellipsis.
-fn join_truncated<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
+fn join_with_ellipsis<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
     let shown: Vec<T> = parts.by_ref().take(SHOWN).collect();
     let ellipsis = if parts.next().is_some() { ", …" } else { "" };
     format!("{}{ellipsis}", messages::join_with_commas(&shown))
 }
 
 /// Describes a flavor. An empty one also represents a version without flavors.
-pub(super) fn flavor(map: &Capabilities<'_>) -> String {
+pub(super) fn describe_flavor(map: &Capabilities<'_>) -> String {
     if map.is_empty() {
         "the flavor with all values of every capability".to_owned()
     } else {
-        format!("flavor {}", capabilities(map))
+        format!("flavor {}", format_capabilities(map))
     }
 }
 
@@ -84,7 +84,7 @@ impl EnclosingEntries<'_> {
     pub(super) fn name(&self) -> Option<String> {
         let version = self.version.map_or("", |version| *version.version);
         self.image.map(|image| {
-            self::version(ImageVersionName {
+            self::describe_version(ImageVersionName {
                 image: *image.name,
                 version,
             })

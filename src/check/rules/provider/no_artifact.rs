@@ -41,7 +41,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .collect();
     // `provider/lost-in-merge` reports entries that merging drops.
     let mut rejected = rejected_versions(view);
-    rejected.extend(lost_in_merge::versions(view));
+    rejected.extend(lost_in_merge::list_dropped_versions(view));
     let checker = LookupChecker::new(view, &catalog);
     let mut groups: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
         BTreeMap::new();
@@ -163,18 +163,18 @@ fn report(
     });
     let region = regions.first().and_then(|name| view.find_region(name));
     FindingBuilder::new(first.version.version().span, path, message)
-        .help(help_for(view, cause))
+        .help(select_help(view, cause))
         .maybe_also(entry, "the version is mapped here")
         .maybe_also(region, "the provider image is missing in this region")
 }
 
-fn help_for(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
+fn select_help(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
     match cause {
         LookupFailureKind::Region => {
             "add a provider image for the region, or mark the machine types as unavailable there"
         }
         LookupFailureKind::Absent => "add the version to `providerConfig`, or remove it here",
-        LookupFailureKind::Unnamed => {
+        LookupFailureKind::NoRegions => {
             "add its provider images to `providerConfig`, or remove the version"
         }
         LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
@@ -184,7 +184,7 @@ fn help_for(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static
             "add a provider image with the capabilities of the machine type, or remove the \
              flavor from the profile"
         }
-        LookupFailureKind::Nameless => "set the image reference",
+        LookupFailureKind::EmptyReference => "set the image reference",
         LookupFailureKind::NoArchitecture => "set the architecture in `providerConfig`",
     }
 }
@@ -201,7 +201,7 @@ fn describe_cause(
     };
     match cause {
         LookupFailureKind::Absent => format!("`providerConfig` does not have {subject}"),
-        LookupFailureKind::Unnamed => messages::artifacts::describe_unlisted(subject),
+        LookupFailureKind::NoRegions => messages::artifacts::describe_unlisted(subject),
         LookupFailureKind::Region => {
             format!("`providerConfig` maps {subject} only in other regions")
         }
@@ -209,8 +209,8 @@ fn describe_cause(
             "no `providerConfig` entry has the right architecture".to_owned()
         }
         LookupFailureKind::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
-        LookupFailureKind::Nameless if is_single => "its image reference is empty".to_owned(),
-        LookupFailureKind::Nameless => "their image references are empty".to_owned(),
+        LookupFailureKind::EmptyReference if is_single => "its image reference is empty".to_owned(),
+        LookupFailureKind::EmptyReference => "their image references are empty".to_owned(),
         LookupFailureKind::NoArchitecture => {
             "the `providerConfig` entry has no architecture, so it matches no worker pool"
                 .to_owned()

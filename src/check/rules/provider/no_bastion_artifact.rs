@@ -77,7 +77,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "no bastion can start {place}, because {}. The bastion uses {} and {} ({})",
             artifacts::describe_lookup_failure(&error),
             bastion_messages::describe_machine_type(machine),
-            names::versions(&[version]),
+            names::format_versions(&[version]),
             bastion_messages::describe_criterion(chosen.by),
         );
         let help = if text == written {

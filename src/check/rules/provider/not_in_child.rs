@@ -22,7 +22,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         _ => return None,
     };
     let near = match entry {
-        UnlistedEntry::Version(key) => respelt(context.view, key),
+        UnlistedEntry::Version(key) => find_other_spelling(context.view, key),
         UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(context.view),
     };
     let message = format!(
@@ -36,7 +36,10 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
 }
 
 /// Finds a different spelling of the same version.
-fn respelt<'a>(view: &ProviderConfigView<'a>, key: ImageVersionName<'_>) -> Option<&'a str> {
+fn find_other_spelling<'a>(
+    view: &ProviderConfigView<'a>,
+    key: ImageVersionName<'_>,
+) -> Option<&'a str> {
     let parsed = Version::parse(key.version.strip_prefix('v').unwrap_or(key.version))?;
     let mut images = view.core.machine_images.iter();
     let versions = &images.find(|image| *image.name == key.image)?.versions;

@@ -31,7 +31,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         "{} reads {fields} only from the parent {}: a NamespacedCloudProfile must not override the \
          parent's settings",
         context.extension(),
-        names::parent(context.view)
+        names::quote_parent(context.view)
     );
     Some(context.report(message).help(help))
 }

@@ -35,12 +35,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             let Some(first) = before.capability_flavors.first() else {
                 continue;
             };
-            if !is_replaced(before, after) || rows(&layout, before) == rows(&layout, after) {
+            if !is_replaced(before, after)
+                || sorted_rows(&layout, before) == sorted_rows(&layout, after)
+            {
                 continue;
             }
             let path = versions.index(index);
             let flavors = after.capability_flavors.iter();
-            let flavors = flavors.map(|flavor| names::capabilities(&flavor.capabilities));
+            let flavors = flavors.map(|flavor| names::format_capabilities(&flavor.capabilities));
             let (verb, effective) = if after.capability_flavors.is_empty() {
                 (
                     "removes",
@@ -74,7 +76,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             if after.capability_flavors.is_empty() {
                 report = report.also(first.at, "this flavor is never used");
             } else {
-                report = differences(&layout, before, after)
+                report = label_differences(&layout, before, after)
                     .into_iter()
                     .fold(report, |report, (span, text)| report.also(span, text));
             }
@@ -85,7 +87,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Labels the differences between the written and effective flavors, comparing each unmatched
 /// flavor with the most similar one.
-fn differences(
+fn label_differences(
     layout: &BitLayout<'_>,
     before: &MachineImageVersion<'_>,
     after: &MachineImageVersion<'_>,
@@ -105,9 +107,9 @@ fn differences(
     let mut labels = Vec::new();
     for (index, flavor) in unmatched {
         let nearest = (0..remaining.len())
-            .min_by_key(|position| compare(index, flavor, remaining[*position]).len());
+            .min_by_key(|position| compare_flavors(index, flavor, remaining[*position]).len());
         match nearest.map(|position| remaining.remove(position)) {
-            Some(other) => labels.append(&mut compare(index, flavor, other)),
+            Some(other) => labels.append(&mut compare_flavors(index, flavor, other)),
             None => labels.push((
                 flavor.at,
                 format!("`providerConfig` has no flavor for `capabilityFlavors[{index}]`"),
@@ -125,7 +127,7 @@ fn differences(
 }
 
 /// Labels the capabilities and values that only one of two flavors has, with suggestions.
-fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
+fn compare_flavors(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
     let mut labels = Vec::new();
     let own = format!("`capabilityFlavors[{index}]` of the profile");
     for capability in &flavor.capabilities {
@@ -179,7 +181,10 @@ fn is_replaced<'t>(before: &MachineImageVersion<'t>, after: &MachineImageVersion
     before.ne(after)
 }
 
-fn rows<'t>(layout: &BitLayout<'t>, version: &MachineImageVersion<'t>) -> Vec<CapabilityRow<'t>> {
+fn sorted_rows<'t>(
+    layout: &BitLayout<'t>,
+    version: &MachineImageVersion<'t>,
+) -> Vec<CapabilityRow<'t>> {
     let mut rows: Vec<CapabilityRow<'t>> = version
         .capability_flavors
         .iter()

@@ -14,7 +14,7 @@ pub(super) struct MappingPosition {
 
 impl MappingPosition {
     /// The mapping's path, given that of its version.
-    pub(super) fn below(self, version: FieldPath) -> FieldPath {
+    pub(super) fn to_path(self, version: FieldPath) -> FieldPath {
         let owner = match self.flavor {
             Some(flavor) => version.field("capabilityFlavors").index(flavor),
             None => version,
@@ -24,7 +24,7 @@ impl MappingPosition {
 }
 
 /// All region mappings of a version.
-pub(super) fn all<'v, 't>(
+pub(super) fn list_mappings<'v, 't>(
     version: &'v ProviderVersion<'t>,
 ) -> impl Iterator<Item = (MappingPosition, &'v RegionMapping<'t>)> {
     version.region_lists().flat_map(|(flavor, list)| {

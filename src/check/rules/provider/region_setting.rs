@@ -14,7 +14,7 @@ pub(super) struct RegionalSettings<'t> {
 }
 
 /// Returns the per-region lists in `providerConfig` and its `constraints`.
-pub(super) fn lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
+pub(super) fn find_lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let config = Cursor::new(tree, text, view.item.object.node)
         .field("spec")

@@ -38,11 +38,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         }
         let mut listed: BTreeSet<&str> = entries.iter().map(|region| region.value).collect();
         // Another rule reports a region whose name is misspelled.
-        for settings in region_setting::lists(view)
+        for settings in region_setting::find_lists(view)
             .iter()
             .filter(|settings| settings.name == list.name)
         {
-            listed.extend(unknown_region::misspelt(view, settings).into_values());
+            listed.extend(unknown_region::find_typos(view, settings).into_values());
         }
         let regions = view.whole.regions.iter();
         let lacking: Vec<_> = regions

@@ -18,7 +18,7 @@ rule!(
 );
 
 /// Region lists up to this length are checked pairwise, which avoids allocating.
-const FEW: usize = 32;
+const MAX_PAIRWISE: usize = 32;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if view.config().is_none() {
@@ -39,11 +39,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "worker pools use the first that lists their version",
         ),
     };
-    let lost = lost_in_merge::versions(view);
+    let lost = lost_in_merge::list_dropped_versions(view);
     let mut images: BTreeMap<&str, Span> = BTreeMap::new();
     for (image_index, image) in view.images().iter().enumerate() {
         let is_lost = lost.iter().any(|(name, _)| *name == *image.name);
-        if let Some(first) = seen(&mut images, *image.name, image.name.span).filter(|_| !is_lost) {
+        if let Some(first) =
+            record_first(&mut images, *image.name, image.name.span).filter(|_| !is_lost)
+        {
             let message = format!(
                 "`providerConfig` has image {} twice: the webhook compares the profile with the \
                  last entry, and {used_image}",
@@ -72,7 +74,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 version.accelerated_networking.value,
             );
             if !version.version.is_empty()
-                && let Some(first) = seen(&mut versions, key, version.version.span)
+                && let Some(first) = record_first(&mut versions, key, version.version.span)
                 && !lost.contains(&(*image.name, *version.version))
             {
                 let webhook = match (fields.architecture, version.flavors.is_empty()) {
@@ -101,14 +103,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 );
             }
             for (flavor, list) in version.region_lists() {
-                repeated((image_index, index), flavor, list, reporter);
+                check_regions((image_index, index), flavor, list, reporter);
             }
         }
     }
 }
 
 /// Reports duplicate regions in one list. `entry` holds the image and version indices.
-fn repeated(
+fn check_regions(
     entry: (usize, usize),
     flavor: Option<usize>,
     regions: &[RegionMapping<'_>],
@@ -122,14 +124,14 @@ fn repeated(
                 .any(|other| strings_equal(*other.name, *region.name))
         })
     };
-    if regions.len() <= FEW && names_differ() {
+    if regions.len() <= MAX_PAIRWISE && names_differ() {
         return;
     }
     let mut first_mappings = BTreeMap::new();
     for (index, region) in regions.iter().enumerate() {
         let key = (*region.name, region.architecture());
         let Some(first) =
-            seen(&mut first_mappings, key, region).filter(|_| !region.name.is_empty())
+            record_first(&mut first_mappings, key, region).filter(|_| !region.name.is_empty())
         else {
             continue;
         };
@@ -147,7 +149,7 @@ fn repeated(
             messages::quoted(*region.name),
             messages::quoted(region.architecture())
         );
-        let path = MappingPosition { flavor, index }.below(entry_path(entry));
+        let path = MappingPosition { flavor, index }.to_path(entry_path(entry));
         let report = FindingBuilder::new(region.name.span, path.field("name"), message)
             .value(*region.name)
             .also(first.name.span, "first listed here")
@@ -157,7 +159,7 @@ fn repeated(
 }
 
 /// Records a value for a new key, or returns the first value of a duplicate.
-fn seen<K: Ord, V: Copy>(first_values: &mut BTreeMap<K, V>, key: K, value: V) -> Option<V> {
+fn record_first<K: Ord, V: Copy>(first_values: &mut BTreeMap<K, V>, key: K, value: V) -> Option<V> {
     match first_values.entry(key) {
         Entry::Occupied(entry) => Some(*entry.get()),
         Entry::Vacant(entry) => {

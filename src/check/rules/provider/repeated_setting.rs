@@ -15,14 +15,22 @@ rule!(
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {
-        WebhookErrorKind::Repeated { value, first } => repeated(context, value, Some(first)),
-        WebhookErrorKind::RepeatedVersion(value) => repeated(context, value, None),
-        WebhookErrorKind::SeveralDefaults { of, first } => several_defaults(context, of, first),
+        WebhookErrorKind::Repeated { value, first } => {
+            report_duplicate(context, value, Some(first))
+        }
+        WebhookErrorKind::RepeatedVersion(value) => report_duplicate(context, value, None),
+        WebhookErrorKind::SeveralDefaults { of, first } => {
+            report_several_defaults(context, of, first)
+        }
         _ => return None,
     })
 }
 
-fn repeated(context: &ErrorContext<'_, '_>, value: &str, first: Option<Span>) -> FindingBuilder {
+fn report_duplicate(
+    context: &ErrorContext<'_, '_>,
+    value: &str,
+    first: Option<Span>,
+) -> FindingBuilder {
     let message = format!(
         "duplicate entry for {}: {} requires unique entries",
         messages::quoted(value),
@@ -40,7 +48,11 @@ fn repeated(context: &ErrorContext<'_, '_>, value: &str, first: Option<Span>) ->
     report.maybe_also(first, "first listed here")
 }
 
-fn several_defaults(context: &ErrorContext<'_, '_>, purpose: &str, first: Span) -> FindingBuilder {
+fn report_several_defaults(
+    context: &ErrorContext<'_, '_>,
+    purpose: &str,
+    first: Span,
+) -> FindingBuilder {
     let message = format!(
         "several load balancer classes are marked as {purpose} by purpose or name: {} allows \
          only one",

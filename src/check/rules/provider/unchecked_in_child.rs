@@ -18,20 +18,20 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     };
     let provider = view.provided.provider;
     for error in provider.unchecked_in_child(view.core, view.vocabulary, section) {
-        let Some((problem, help)) = mistake(view, &error) else {
+        let Some((problem, help)) = describe_error(view, &error) else {
             continue;
         };
         let message = format!(
             "{problem}. Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
              NamespacedCloudProfile",
-            names::extension(view)
+            names::describe_extension(view)
         );
         reporter.report(FindingBuilder::new(error.span, error.field, message).help(help));
     }
 }
 
 /// Returns the message and help for an error.
-fn mistake(
+fn describe_error(
     view: &ProviderConfigView<'_>,
     error: &WebhookError<'_>,
 ) -> Option<(String, &'static str)> {
@@ -63,14 +63,14 @@ fn mistake(
         WebhookErrorKind::ArtifactOutsideFlavors(key) if has_flavors => (
             format!(
                 "{} has flavors, so its `image` field has no effect",
-                names::version(key)
+                names::describe_version(key)
             ),
             "remove `image`",
         ),
         WebhookErrorKind::ArtifactOutsideFlavors(key) => (
             format!(
                 "{} sets a single `image`, so {} machine types all get the same container image",
-                names::version(key),
+                names::describe_version(key),
                 messages::quoted_list(architectures.map(|name| name.value))
             ),
             "write `capabilityFlavors` with an image for each architecture",
@@ -79,7 +79,7 @@ fn mistake(
             format!(
                 "the parent defines no capabilities, so only the first flavor's image of {} is \
                  kept",
-                names::version(key)
+                names::describe_version(key)
             ),
             "write `image` instead of flavors",
         ),

@@ -28,7 +28,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     {
         return None;
     }
-    let near = architecture::near(value);
+    let near = architecture::suggest_architecture(value);
     let owner = context.owner_suffix();
     let message = format!(
         "Gardener does not support architecture {}{owner}, so this provider image is never used",
@@ -41,5 +41,10 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     );
     let report = context.report(message).value(value).help(help);
     let old = Spanned::new(value, context.error.span);
-    Some(edit::replace_by(report, context.view.item.text, old, near))
+    Some(edit::add_value_fix(
+        report,
+        context.view.item.text,
+        old,
+        near,
+    ))
 }

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::is_place_slip;
+use crate::base::model::spelling::is_location_typo;
 use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
@@ -33,7 +33,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Fast path: lists usually repeat the same regions in the same order.
     let mut next = 0;
     for (entry, _, version) in view.entries() {
-        for (place, mapping) in region_mapping::all(version) {
+        for (place, mapping) in region_mapping::list_mappings(version) {
             let name = *mapping.name;
             let expected = regions
                 .get(next)
@@ -43,7 +43,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 None => *positions.entry(name).or_insert_with(|| {
                     let occurrences = RegionOccurrences {
                         span: mapping.name.span,
-                        path: place.below(entry_path(entry)).field("name"),
+                        path: place.to_path(entry_path(entry)).field("name"),
                         count: 0,
                     };
                     regions.push((name, occurrences));
@@ -55,7 +55,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     let mapped: BTreeMap<&str, RegionOccurrences> = regions.into_iter().collect();
-    misspelt_settings(view, reporter);
+    check_settings(view, reporter);
     let names: BTreeSet<&str> = mapped.keys().copied().collect();
     let mut foreign = Vec::new();
     for (name, occurrences) in mapped
@@ -63,7 +63,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .filter(|(name, _)| !name.is_empty() && !known.contains(name))
     {
         match intended_region(name, &known, &names) {
-            Some(near) => reporter.report(misspelt_mapping(view, name, near, &occurrences)),
+            Some(near) => reporter.report(report_typo(view, name, near, &occurrences)),
             None => foreign.push((name, occurrences)),
         }
     }
@@ -109,7 +109,7 @@ fn intended_region<'n>(
 }
 
 /// Maps the misspelled regions in a settings list to the intended ones.
-pub(super) fn misspelt<'a>(
+pub(super) fn find_typos<'a>(
     view: &ProviderConfigView<'a>,
     list: &region_setting::RegionalSettings<'a>,
 ) -> BTreeMap<&'a str, &'a str> {
@@ -117,15 +117,15 @@ pub(super) fn misspelt<'a>(
     let named: BTreeSet<&str> = list.entries.iter().map(|(_, name)| name.value).collect();
     let typos = named.difference(&known).filter_map(|&name| {
         let near = intended_region(name, &known, &named)?;
-        is_place_slip(name, near).then_some((name, near))
+        is_location_typo(name, near).then_some((name, near))
     });
     typos.collect()
 }
 
 /// Reports only definite typos, because a settings list may cover all of a cloud's regions.
-fn misspelt_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    for list in region_setting::lists(view) {
-        let typos = misspelt(view, &list);
+fn check_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    for list in region_setting::find_lists(view) {
+        let typos = find_typos(view, &list);
         for (index, region) in &list.entries {
             let name = region.value;
             let Some(near) = typos.get(name).copied() else {
@@ -144,7 +144,7 @@ fn misspelt_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>)
             );
             let path = list.path.clone().index(*index).field("region");
             let report = FindingBuilder::new(region.span, path, message).value(name);
-            let report = edit::write_instead(report, view.item.text, *region, Some(near));
+            let report = edit::add_name_fix(report, view.item.text, *region, Some(near));
             reporter.report(suggest_region(view, report, near));
         }
     }
@@ -172,7 +172,7 @@ struct RegionOccurrences {
     count: usize,
 }
 
-fn misspelt_mapping(
+fn report_typo(
     view: &ProviderConfigView<'_>,
     name: &str,
     near: &str,
@@ -201,6 +201,6 @@ fn misspelt_mapping(
     // A fix would correct only the first occurrence.
     let replacement = Some(near).filter(|_| occurrences.count == 1);
     let name = Spanned::new(name, occurrences.span);
-    let report = edit::write_instead(report, view.item.text, name, replacement);
+    let report = edit::add_name_fix(report, view.item.text, name, replacement);
     suggest_region(view, report, near)
 }

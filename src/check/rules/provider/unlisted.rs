@@ -19,7 +19,7 @@ impl<'a> UnlistedEntry<'a> {
     /// Describes the entry for a message.
     pub(super) fn describe(self) -> String {
         match self {
-            Self::Image(key) | Self::Version(key) => names::version(key),
+            Self::Image(key) | Self::Version(key) => names::describe_version(key),
             Self::MachineType(name) => format!("machine type {}", messages::quoted(name)),
         }
     }
@@ -89,5 +89,5 @@ pub(super) fn report(
         UnlistedEntry::MachineType(_) => report,
     };
     let old = Spanned::new(value, context.error.span);
-    edit::write_instead(report, context.view.item.text, old, near)
+    edit::add_name_fix(report, context.view.item.text, old, near)
 }

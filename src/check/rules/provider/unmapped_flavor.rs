@@ -23,16 +23,16 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::UnmappedFlavor {
             of,
             flavor: ref capabilities,
-        } if is_certain(of) => Some(flavor(context, of, capabilities)),
+        } if is_certain(of) => Some(report_flavor(context, of, capabilities)),
         WebhookErrorKind::UnmappedArchitecture {
             of,
             architecture: name,
-        } if is_certain(of) => Some(architecture(context, of, name)),
+        } if is_certain(of) => Some(report_architecture(context, of, name)),
         _ => None,
     }
 }
 
-fn flavor<'a>(
+fn report_flavor<'a>(
     context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
@@ -48,18 +48,18 @@ fn flavor<'a>(
     };
     let message = format!(
         "{} of {} has no exact match in `providerConfig`{implied}{}",
-        names::flavor(flavor),
-        names::version(key),
+        names::describe_flavor(flavor),
+        names::describe_version(key),
         context.index_note()
     );
     let report = context.report(message);
     let entries = context.index().entries(key);
     let add = "`providerConfig` needs a flavor with exactly the same capability values and an \
      image reference";
-    if !context.index().explains_one_more() {
+    if !context.index().spend_explanation() {
         return report.help(add);
     }
-    match context.index().nearest(key, flavor) {
+    match context.index().find_closest_mapped(key, flavor) {
         Some((nearest, difference)) if difference.is_empty() => report
             .also(nearest.at, "this flavor matches, but its entry is ignored")
             .help(format!(
@@ -81,14 +81,14 @@ fn flavor<'a>(
     }
 }
 
-fn architecture(
+fn report_architecture(
     context: &ErrorContext<'_, '_>,
     key: ImageVersionName<'_>,
     architecture: &str,
 ) -> FindingBuilder {
     let message = format!(
         "`providerConfig` has no provider image of {} for architecture {}{}",
-        names::version(key),
+        names::describe_version(key),
         messages::quoted(architecture),
         context.consequence_suffix()
     );

@@ -25,7 +25,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let subject = match view.parent {
         Some(_) => format!(
             "neither `providerConfig` nor the parent {} has",
-            names::parent(view)
+            names::quote_parent(view)
         ),
         None => "`providerConfig` does not map".to_owned(),
     };

@@ -40,10 +40,13 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
     let subject = match context.view.parent {
         Some(_) => format!(
             "neither `providerConfig` nor the parent {} has {}",
-            names::parent(context.view),
-            names::version(key)
+            names::quote_parent(context.view),
+            names::describe_version(key)
         ),
-        None => format!("`providerConfig` does not map {}", names::version(key)),
+        None => format!(
+            "`providerConfig` does not map {}",
+            names::describe_version(key)
+        ),
     };
     let message = format!(
         "{subject}{}{}",

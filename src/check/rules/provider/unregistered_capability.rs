@@ -19,17 +19,17 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let is_copied = || context.index().is_copied(context.entries().flavor);
     match context.error.what {
         WebhookErrorKind::UnregisteredCapability(name) if !is_copied() => {
-            Some(capability(context, name))
+            Some(report_capability(context, name))
         }
         WebhookErrorKind::UnregisteredValue {
             capability,
             value: text,
-        } if !is_copied() => Some(value(context, capability, text)),
+        } if !is_copied() => Some(report_value(context, capability, text)),
         _ => None,
     }
 }
 
-fn capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuilder {
+fn report_capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuilder {
     let flavor = context.entries().flavor;
     // Do not suggest a name that would create a duplicate key.
     let written = flavor.map_or(&[][..], |flavor| &flavor.capabilities);
@@ -49,10 +49,10 @@ fn capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuilder {
         report = report.also(first.name.span, "capabilities are defined here");
     }
     let old = Spanned::new(name, context.error.span);
-    edit::replace_by(report, context.view.item.text, old, near)
+    edit::add_value_fix(report, context.view.item.text, old, near)
 }
 
-fn value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> FindingBuilder {
+fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> FindingBuilder {
     let flavor = context.entries().flavor;
     let definition = context.view.vocabulary.get(name);
     let known = || {
@@ -84,5 +84,5 @@ fn value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> FindingBuil
         report = report.also(definition.name.span, label);
     }
     let old = Spanned::new(value, context.error.span);
-    edit::replace_by(report, context.view.item.text, old, near)
+    edit::add_value_fix(report, context.view.item.text, old, near)
 }

@@ -15,10 +15,10 @@ use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum LookupFailureKind {
     Absent,
-    Unnamed,
+    NoRegions,
     Region,
     Incompatible,
-    Nameless,
+    EmptyReference,
     NoArchitecture,
 }
 
@@ -111,7 +111,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
                         region,
                         architecture,
                     )?;
-                    cause(&result.err()?)
+                    classify_failure(&result.err()?)
                 });
                 causes.collect()
             });
@@ -119,7 +119,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
             let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
             for (region, cause) in self.regions.iter().zip(causes) {
                 if let Some(cause) = *cause
-                    && self.availability.in_region(machine.class, region)
+                    && self.availability.is_available(machine.class, region)
                 {
                     by_cause.entry(cause).or_default().push(region);
                 }
@@ -157,11 +157,15 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
                 // Another rule reports a selected flavor that has no architecture.
                 let is_reported =
                     |kind: &LookupFailureKind| *kind != LookupFailureKind::NoArchitecture;
-                let Some(cause) = error.as_ref().and_then(cause).filter(is_reported) else {
+                let Some(cause) = error
+                    .as_ref()
+                    .and_then(classify_failure)
+                    .filter(is_reported)
+                else {
                     continue;
                 };
                 let is_available =
-                    |region: &&str| self.availability.in_region(machine.class, region);
+                    |region: &&str| self.availability.is_available(machine.class, region);
                 let regions: Vec<_> = group.regions.iter().copied().filter(is_available).collect();
                 if !regions.is_empty() {
                     let classes = failures.entry((regions, cause)).or_default();
@@ -174,13 +178,15 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
 }
 
 /// Classifies a failed lookup. Returns `None` if another rule reports the failure.
-fn cause(error: &NoArtifact) -> Option<LookupFailureKind> {
+fn classify_failure(error: &NoArtifact) -> Option<LookupFailureKind> {
     Some(match error {
-        NoArtifact::Absent(AbsentEntry::Region { elsewhere: false }) => LookupFailureKind::Unnamed,
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: false }) => {
+            LookupFailureKind::NoRegions
+        }
         NoArtifact::Absent(AbsentEntry::Region { .. }) => LookupFailureKind::Region,
         NoArtifact::Absent(_) => LookupFailureKind::Absent,
         NoArtifact::Incompatible { .. } => LookupFailureKind::Incompatible,
-        NoArtifact::Nameless(_) => LookupFailureKind::Nameless,
+        NoArtifact::Nameless(_) => LookupFailureKind::EmptyReference,
         NoArtifact::NoArchitecture(_) => LookupFailureKind::NoArchitecture,
         NoArtifact::Ambiguous(_) | NoArtifact::UnknownMachineType => return None,
         // The image may still exist in the cloud.

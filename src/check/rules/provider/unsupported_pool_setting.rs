@@ -9,7 +9,7 @@ rule!(
     "A worker pool has a setting that the provider extension does not support."
 );
 
-pub(in crate::check::rules) fn field(
+pub(in crate::check::rules) fn report_field(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     field: &str,
@@ -21,7 +21,7 @@ pub(in crate::check::rules) fn field(
     report(error, &problem).help(format!("remove `{field}`"))
 }
 
-pub(in crate::check::rules) fn zones(
+pub(in crate::check::rules) fn report_zones(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     zones: usize,

@@ -17,13 +17,19 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::NotAZone {
             partition,
             ref zones,
-        } => unknown(context, partition, zones),
-        WebhookErrorKind::SeveralZones { region, count } => several(context, region, count),
+        } => report_unknown_zone(context, partition, zones),
+        WebhookErrorKind::SeveralZones { region, count } => {
+            report_several_zones(context, region, count)
+        }
         _ => return None,
     })
 }
 
-fn unknown(context: &ErrorContext<'_, '_>, partition: &str, zones: &[&str]) -> FindingBuilder {
+fn report_unknown_zone(
+    context: &ErrorContext<'_, '_>,
+    partition: &str,
+    zones: &[&str],
+) -> FindingBuilder {
     let near = messages::closest_match(partition, zones.iter().copied());
     let known = if zones.is_empty() {
         "no region has zones".to_owned()
@@ -42,10 +48,14 @@ fn unknown(context: &ErrorContext<'_, '_>, partition: &str, zones: &[&str]) -> F
         .value(partition)
         .help(format!("{}{known}", messages::did_you_mean(near)));
     let old = Spanned::new(partition, context.error.span);
-    edit::write_instead(report, context.view.item.text, old, near)
+    edit::add_name_fix(report, context.view.item.text, old, near)
 }
 
-fn several(context: &ErrorContext<'_, '_>, region: &str, count: usize) -> FindingBuilder {
+fn report_several_zones(
+    context: &ErrorContext<'_, '_>,
+    region: &str,
+    count: usize,
+) -> FindingBuilder {
     let message = format!(
         "region {} has {count} zones, but {} can use only one zone of a region",
         messages::quoted(region),

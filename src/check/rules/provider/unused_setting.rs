@@ -52,7 +52,7 @@ impl SettingTarget {
         }
     }
 
-    fn known<'a>(self, view: &ProviderConfigView<'a>) -> BTreeSet<&'a str> {
+    fn known_names<'a>(self, view: &ProviderConfigView<'a>) -> BTreeSet<&'a str> {
         let (regions, machine_types) = (&view.whole.regions, &view.whole.machine_types);
         match self {
             Self::Region => view.region_names().collect(),
@@ -69,8 +69,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(config) = view.cloud_profile_config() else {
         return;
     };
-    for list in region_setting::lists(view) {
-        let typos = unknown_region::misspelt(view, &list);
+    for list in region_setting::find_lists(view) {
+        let typos = unknown_region::find_typos(view, &list);
         let entries = list
             .entries
             .iter()
@@ -88,13 +88,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let path = FieldPath::from("spec.providerConfig").field(field);
-        let entries = names(config.field(field), &path);
+        let entries = list_names(config.field(field), &path);
         report(view, field, target, entries, reporter);
     }
     let zones = config.field("regions").list(|region| region.field("zones"));
     let zones = zones.iter().enumerate().flat_map(|(index, zones)| {
         let region = FieldPath::from("spec.providerConfig.regions").index(index);
-        names(*zones, &region.field("zones"))
+        list_names(*zones, &region.field("zones"))
     });
     let zones = zones.collect();
     report(
@@ -107,7 +107,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The names in a list, with their paths.
-fn names<'t>(list: Cursor<'t>, path: &FieldPath) -> Vec<(FieldPath, Spanned<&'t str>)> {
+fn list_names<'t>(list: Cursor<'t>, path: &FieldPath) -> Vec<(FieldPath, Spanned<&'t str>)> {
     let names = list.list(|entry| entry.field("name").string());
     names
         .iter()
@@ -124,7 +124,7 @@ fn report(
     entries: Vec<(FieldPath, Spanned<&str>)>,
     reporter: &mut Reporter<'_>,
 ) {
-    let known = target.known(view);
+    let known = target.known_names(view);
     let unused: Vec<_> = entries
         .into_iter()
         .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))

@@ -1,8 +1,8 @@
 use crate::base::finding::Edit;
 use crate::base::model::shape::ShapeProblem;
 use crate::base::yaml::{NodeId, NodeKind, Tree};
-use crate::check::rules::schema::location::{flavor_of, flavor_path};
-use crate::check::rules::schema::unwrapped;
+use crate::check::rules::schema::location::{find_flavor, flavor_path};
+use crate::check::rules::schema::select_unwrapped_capabilities;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
 use crate::edit::nest_entries;
 
@@ -16,7 +16,7 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let mut problems = unwrapped(view).peekable();
+    let mut problems = select_unwrapped_capabilities(view).peekable();
     while let Some(first) = problems.next() {
         let owner = flavor_path(&first.field);
         let mut group = vec![first];
@@ -56,14 +56,16 @@ fn report(
             "write `- capabilities: {{{shown}: […]}}` here, next to the image reference. Use `- \
              {shown}: […]` only in `spec.machineImages`"
         ));
-    match flavor_of(view, &first.field).and_then(|flavor| wrap(tree, text, flavor, problems)) {
+    match find_flavor(view, &first.field)
+        .and_then(|flavor| nest_capabilities(tree, text, flavor, problems))
+    {
         Some(edits) => report.safe_fix("wrap them in `capabilities`", edits),
         None => report,
     }
 }
 
 /// Builds the edits that nest the capabilities, if they are adjacent.
-fn wrap(
+fn nest_capabilities(
     tree: &Tree<'_>,
     text: &str,
     flavor: NodeId,

@@ -28,12 +28,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let header = section.header;
     let report = match (non_empty(header.api_version), non_empty(header.kind)) {
         (Some(version), _) if version != provider.api_version => {
-            other_version(view, provider, version, header.api_version.span)
+            report_api_version(view, provider, version, header.api_version.span)
         }
         (_, Some(kind)) if kind != CONFIG_KIND => {
-            other_kind(view, provider, kind, header.kind.span)
+            report_kind(view, provider, kind, header.kind.span)
         }
-        (version, kind) => missing(view, section, version.is_none(), kind.is_none()),
+        (version, kind) => report_missing_header(view, section, version.is_none(), kind.is_none()),
     };
     reporter.report(report.help(format!(
         "`providerConfig` needs `apiVersion: {}` and `kind: {CONFIG_KIND}`",
@@ -46,7 +46,7 @@ fn non_empty(text: Spanned<Option<&str>>) -> Option<&str> {
 }
 
 /// An `apiVersion` that the extension does not know.
-fn other_version(
+fn report_api_version(
     view: &ProviderConfigView<'_>,
     provider: &Provider,
     version: &str,
@@ -65,7 +65,7 @@ fn other_version(
     };
     let message = format!(
         "{problem}, so {} cannot decode it. cpcap did not check the rest of `providerConfig`",
-        names::extension(view)
+        names::describe_extension(view)
     );
     let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {
         parent.profile.provider_type.span
@@ -74,11 +74,11 @@ fn other_version(
         FindingBuilder::new(span, "spec.providerConfig.apiVersion", message).value(version);
     let type_span = Some(type_span).filter(|span| !span.is_empty());
     let report = report.maybe_also(type_span, "the type selects the extension");
-    replaced(report, view, span, version, provider.api_version)
+    attach_replacement(report, view, span, version, provider.api_version)
 }
 
 /// Reports a `kind` that is not valid in a profile.
-fn other_kind(
+fn report_kind(
     view: &ProviderConfigView<'_>,
     provider: &Provider,
     kind: &str,
@@ -95,14 +95,14 @@ fn other_kind(
     let message = format!(
         "kind {} {problem}: {} cannot decode `providerConfig`, so cpcap skipped its content",
         messages::quoted(kind),
-        names::extension(view)
+        names::describe_extension(view)
     );
     let report = FindingBuilder::new(span, "spec.providerConfig.kind", message).value(kind);
-    replaced(report, view, span, kind, CONFIG_KIND)
+    attach_replacement(report, view, span, kind, CONFIG_KIND)
 }
 
 /// Attaches a fix that replaces the value, which may contain slashes.
-fn replaced(
+fn attach_replacement(
     report: FindingBuilder,
     view: &ProviderConfigView<'_>,
     span: Span,
@@ -113,7 +113,7 @@ fn replaced(
     report.maybe_unsafe_fix(format!("write `{new}`"), edit)
 }
 
-fn missing(
+fn report_missing_header(
     view: &ProviderConfigView<'_>,
     section: &ProviderConfigSection<'_>,
     lacks_version: bool,
@@ -126,12 +126,14 @@ fn missing(
     };
     let message = format!(
         "`providerConfig` has no {fields}: {} cannot read it{}",
-        names::extension(view),
+        names::describe_extension(view),
         match view.provided.provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords =>
-                format!(", and rejects the {}", names::kind(view)),
-            ValidatingComponent::Controller | ValidatingComponent::Nobody =>
-                format!("; the API server still admits the {}", names::kind(view)),
+                format!(", and rejects the {}", names::object_kind(view)),
+            ValidatingComponent::Controller | ValidatingComponent::Nobody => format!(
+                "; the API server still admits the {}",
+                names::object_kind(view)
+            ),
         }
     );
     let report = FindingBuilder::new(section.span(), "spec.providerConfig", message);
@@ -140,11 +142,14 @@ fn missing(
         lacks_kind.then_some(("kind", CONFIG_KIND)),
     ];
     let lines: Vec<_> = lines.into_iter().flatten().collect();
-    report.maybe_safe_fix(format!("add {fields}"), edits(view, section, &lines))
+    report.maybe_safe_fix(
+        format!("add {fields}"),
+        insert_header(view, section, &lines),
+    )
 }
 
 /// Builds the edit that adds absent fields. Fields that are present but empty get no fix.
-fn edits(
+fn insert_header(
     view: &ProviderConfigView<'_>,
     section: &ProviderConfigSection<'_>,
     lines: &[(&str, &str)],

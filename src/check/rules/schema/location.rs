@@ -13,7 +13,7 @@ use crate::gardener::provider::part::ProviderConfigSection;
 /// An object that encloses a value.
 #[derive(Clone, Debug)]
 pub(crate) struct EnclosingObject {
-    pub of: &'static Type,
+    pub object_type: &'static Type,
     pub path: FieldPath,
     pub node: NodeId,
 }
@@ -31,7 +31,7 @@ pub(crate) fn enclosing_objects(
         if let Some(owner) = object_type {
             let path = FieldPath::of(&path.steps()[..depth]);
             owners.push(EnclosingObject {
-                of: owner,
+                object_type: owner,
                 path,
                 node,
             });
@@ -65,7 +65,7 @@ pub(crate) fn enclosing_objects(
 }
 
 /// The flavor that a path leads through.
-pub(crate) fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
+pub(crate) fn find_flavor(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
     let tree = &view.item.document.tree;
     let (version, index) = flavor_step(path)?;
     // Extend the path by one step, so that the innermost enclosing object is the version.
@@ -89,10 +89,10 @@ pub(crate) fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
 }
 
 /// The type of an object or of the objects in a list.
-pub(crate) fn object_of(shape: &Shape) -> Option<&'static Type> {
+pub(crate) fn find_object_type(shape: &Shape) -> Option<&'static Type> {
     match shape {
         Shape::Object(object_type) => Some(object_type),
-        Shape::List(inner) => object_of(inner),
+        Shape::List(inner) => find_object_type(inner),
         _ => None,
     }
 }
@@ -162,7 +162,7 @@ pub(in crate::check::rules) fn is_unwrapped(view: &ObjectView<'_>, problem: &Sha
     let fields = || {
         steps
             .last()
-            .map_or(&[][..], |step| step.of.fields)
+            .map_or(&[][..], |step| step.object_type.fields)
             .iter()
             .map(|field| field.name)
     };

@@ -8,7 +8,7 @@ use crate::base::model::schema::{self, Field, Shape, Type};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::check::rules::ObjectView;
-use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects, object_of};
+use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects, find_object_type};
 use crate::gardener::provider;
 
 /// The place where a misplaced field belongs.
@@ -33,8 +33,11 @@ pub(crate) fn correct_location(
     };
     let steps = enclosing_objects(view, &problem.field).0;
     let (owner, outer) = steps.split_last()?;
-    if near(name, owner.of.fields.iter().map(|field| field.name))
-        .is_some_and(|intended| differs_by_one_typo(name, intended))
+    if near(
+        name,
+        owner.object_type.fields.iter().map(|field| field.name),
+    )
+    .is_some_and(|intended| differs_by_one_typo(name, intended))
     {
         return None;
     }
@@ -43,12 +46,12 @@ pub(crate) fn correct_location(
     }
     // Below a sibling: the line is not indented deep enough.
     let below: Vec<FieldPath> = owner
-        .of
+        .object_type
         .fields
         .iter()
         .filter(|field| {
             field.name != "status"
-                && object_of(&field.shape)
+                && find_object_type(&field.shape)
                     .is_some_and(|object_type| object_type.field(name).is_some())
         })
         .map(|field| {
@@ -65,11 +68,11 @@ pub(crate) fn correct_location(
         return Some(CorrectLocation::Path(only.clone()));
     }
     let parent = outer.last()?;
-    if parent.of.field(name).is_some() {
+    if parent.object_type.field(name).is_some() {
         return Some(CorrectLocation::Path(parent.path.clone().field(name)));
     }
     let beside: Vec<FieldPath> = parent
-        .of
+        .object_type
         .fields
         .iter()
         .filter(|field| {
@@ -108,11 +111,11 @@ fn spec_has(kind: &str, name: &str) -> bool {
 }
 
 fn spec_type(kind: &str) -> Option<&'static Type> {
-    object_of(&schema::root(kind)?.field("spec")?.shape)
+    find_object_type(&schema::root(kind)?.field("spec")?.shape)
 }
 
 /// Returns the path patterns of all spec fields with this name.
-pub(crate) fn paths_of_field(kind: &str, name: &str) -> Vec<String> {
+pub(crate) fn find_field_paths(kind: &str, name: &str) -> Vec<String> {
     spec_type(kind).map_or_else(Vec::new, |spec| search_type(spec, name))
 }
 
@@ -122,10 +125,10 @@ fn search_type(root: &'static Type, name: &str) -> Vec<String> {
         name,
         seen: BTreeSet::new(),
         path: Vec::new(),
-        found: Vec::new(),
+        matches: Vec::new(),
     };
-    search.object(root);
-    search.found
+    search.visit_type(root);
+    search.matches
 }
 
 struct SchemaSearch<'a> {
@@ -134,11 +137,11 @@ struct SchemaSearch<'a> {
     seen: BTreeSet<&'static str>,
     /// The path to the current type.
     path: Vec<&'static Field>,
-    found: Vec<String>,
+    matches: Vec<String>,
 }
 
 impl SchemaSearch<'_> {
-    fn object(&mut self, object_type: &'static Type) {
+    fn visit_type(&mut self, object_type: &'static Type) {
         if !self.seen.insert(object_type.name) {
             return;
         }
@@ -151,12 +154,12 @@ impl SchemaSearch<'_> {
                         if is_list(&field.shape) { "[]" } else { "" }
                     )
                 });
-                self.found
+                self.matches
                     .push(format!("spec{}.{}", outer.collect::<String>(), field.name));
             }
-            if let Some(inner) = object_of(&field.shape) {
+            if let Some(inner) = find_object_type(&field.shape) {
                 self.path.push(field);
-                self.object(inner);
+                self.visit_type(inner);
                 self.path.pop();
             }
         }
@@ -185,7 +188,7 @@ pub(crate) fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &
         .into_iter()
         .chain(provider.others.iter().map(|(_, object_type)| *object_type));
     settings
-        && owner.of.field("providerConfig").is_some()
+        && owner.object_type.field("providerConfig").is_some()
         && types.any(|object_type| !search_type(object_type, name).is_empty())
 }
 

@@ -2,7 +2,7 @@ use crate::base::model::duration::DurationError;
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::location::{substring_span, unquoted_span};
-use crate::check::rules::schema::problems;
+use crate::check::rules::schema::select_problems;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule!(
@@ -16,7 +16,7 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let (ShapeKind::Duration(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))
         else {
@@ -37,7 +37,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         )
         .value(value);
         reporter.report(
-            match (days(value), unquoted_span(tree, text, problem.node)) {
+            match (
+                parse_days_as_hours(value),
+                unquoted_span(tree, text, problem.node),
+            ) {
                 (Some(hours), Some(span)) => {
                     let intended = format!("{hours}h");
                     report
@@ -54,7 +57,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The hours of a duration such as `7d`.
-fn days(value: &str) -> Option<u32> {
+fn parse_days_as_hours(value: &str) -> Option<u32> {
     value
         .strip_suffix('d')?
         .parse::<u32>()

@@ -2,7 +2,7 @@ use crate::base::model::quantity::{QuantityError, trimmed};
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::location::substring_span;
-use crate::check::rules::schema::problems;
+use crate::check::rules::schema::select_problems;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule!(
@@ -16,7 +16,7 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let (ShapeKind::Quantity(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))
         else {

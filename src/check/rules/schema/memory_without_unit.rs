@@ -12,7 +12,7 @@ rule!(
 );
 
 /// The smallest plausible amount of memory, in bytes.
-const LEAST: i128 = 512 << 20;
+const MIN_PLAUSIBLE_BYTES: i128 = 512 << 20;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(profile) = view.item.body.profile() else {
@@ -26,7 +26,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let raw = view.item.text.get(span.range()).unwrap_or_default();
         let number = raw.trim_matches(['"', '\'']);
         let plain = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
-        if !plain || !(1..LEAST).contains(&bytes) {
+        if !plain || !(1..MIN_PLAUSIBLE_BYTES).contains(&bytes) {
             return;
         }
         let unit = likely_unit(bytes);

@@ -1,7 +1,7 @@
 use crate::base::model::shape::ShapeKind;
 use crate::check::rules::schema::location::enclosing_objects;
 use crate::check::rules::schema::lookup::{self, CorrectLocation};
-use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, consequence, problems};
+use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, describe_consequence, select_problems};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
@@ -14,7 +14,7 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let mut intended = None;
         let ShapeKind::UnknownField { name, .. } = &problem.kind else {
             continue;
@@ -51,7 +51,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 format!(
                     "the field `{name}` belongs at `{}`: {}",
                     path.pattern(),
-                    consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+                    describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
                 ),
                 if enclosing_objects(view, &path).1.is_some() {
                     format!("remove it here: `{path}` already has a value")

@@ -66,7 +66,9 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Outdated, &[&ret
 /// `provider/unwrapped-flavor` reports.
 fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rule> {
     Some(match &problem.kind {
-        ShapeKind::UnknownField { name, owner, .. } if renames::find(owner, name).is_some() => {
+        ShapeKind::UnknownField { name, owner, .. }
+            if renames::find_rename(owner, name).is_some() =>
+        {
             &renamed_field::RULE
         }
         ShapeKind::UnknownField { .. }
@@ -93,7 +95,7 @@ fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Ru
 }
 
 /// Returns the decoding problems that belong to `rule`.
-fn problems<'a>(
+fn select_problems<'a>(
     view: &'a ObjectView<'_>,
     rule: &'static Rule,
 ) -> impl Iterator<Item = &'a ShapeProblem> {
@@ -103,7 +105,9 @@ fn problems<'a>(
 }
 
 /// Returns the capabilities written directly in a `providerConfig` flavor.
-pub(super) fn unwrapped<'a>(view: &'a ObjectView<'_>) -> impl Iterator<Item = &'a ShapeProblem> {
+pub(super) fn select_unwrapped_capabilities<'a>(
+    view: &'a ObjectView<'_>,
+) -> impl Iterator<Item = &'a ShapeProblem> {
     filter_problems(view, true, |problem_rule| problem_rule.is_none())
 }
 
@@ -133,7 +137,11 @@ const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object under strict validation 
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.
-fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &str) -> String {
+fn describe_consequence(
+    view: &ObjectView<'_>,
+    problem: &ShapeProblem,
+    server_outcome: &str,
+) -> String {
     match view
         .part
         .filter(|_| problem.field.after(["spec", "providerConfig"]).is_some())

@@ -1,5 +1,5 @@
 use crate::base::model::shape::ShapeKind;
-use crate::check::rules::schema::{consequence, problems};
+use crate::check::rules::schema::{describe_consequence, select_problems};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
@@ -13,14 +13,14 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ShapeKind::OutOfRange { range: (min, max) } = problem.kind else {
             continue;
         };
         let raw = tree.raw(tree.target(problem.node), text);
         let message = format!(
             "{raw} is out of range, so {}",
-            consequence(view, problem, "cannot decode the object")
+            describe_consequence(view, problem, "cannot decode the object")
         );
         reporter.report(
             FindingBuilder::new(problem.span, &problem.field, message)

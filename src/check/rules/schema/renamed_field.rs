@@ -1,8 +1,8 @@
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::check::rules::schema::location::enclosing_objects;
-use crate::check::rules::schema::problems;
 use crate::check::rules::schema::renames::{self, FieldMigration};
+use crate::check::rules::schema::select_problems;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
 use crate::gardener::release_fields::find_field_change;
@@ -18,18 +18,18 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ShapeKind::UnknownField { name, owner, .. } = &problem.kind else {
             continue;
         };
-        let Some(rename) = renames::find(owner, name) else {
+        let Some(rename) = renames::find_rename(owner, name) else {
             continue;
         };
         let removal = find_field_change(view.item.object.kind.as_str(), &problem.field)
             .map(|change| format!(" (since Gardener {})", change.release));
         let message = format!(
             "the field `{name}` {}{}",
-            rename.now,
+            rename.status,
             removal.unwrap_or_default()
         );
         let mut help = rename.help.to_owned();
@@ -45,13 +45,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .help(help);
         let steps = enclosing_objects(view, &problem.field).0;
         reporter.report(match (problem.key, steps.last()) {
-            (Some(key), Some(step)) => fix(report, view, problem, rename.change, key, step.node),
+            (Some(key), Some(step)) => {
+                add_migration_fix(report, view, problem, rename.change, key, step.node)
+            }
             _ => report,
         });
     }
 }
 
-fn fix(
+fn add_migration_fix(
     report: FindingBuilder,
     view: &ObjectView<'_>,
     problem: &ShapeProblem,
@@ -98,7 +100,7 @@ fn fix(
             report.maybe_unsafe_fix(format!("move it to `{parent}.{name}`"), edit)
         }
         // A removed field set to `false` had no effect.
-        FieldMigration::Gone if tree.value(problem.node) == NodeValue::Bool(false) => {
+        FieldMigration::Removed if tree.value(problem.node) == NodeValue::Bool(false) => {
             let edit = remove_entry(tree, text, map, key);
             report.maybe_safe_fix("remove the field", edit)
         }
@@ -113,7 +115,7 @@ fn is_only_moved_field(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool
         ["v1beta1.Worker", "v1beta1.MachineImageVersion"]
             .iter()
             .any(|owner| {
-                renames::find(owner, name).is_some_and(
+                renames::find_rename(owner, name).is_some_and(
                     |rename| matches!(rename.change, FieldMigration::Under(to, _) if to == parent),
                 )
             })

@@ -7,7 +7,7 @@ pub(crate) struct RenamedField {
     pub owners: &'static [&'static str],
     pub old: &'static str,
     /// What happened to the field, as a predicate whose subject is the old name.
-    pub now: &'static str,
+    pub status: &'static str,
     pub help: &'static str,
     pub change: FieldMigration,
 }
@@ -25,7 +25,7 @@ pub(crate) enum FieldMigration {
     /// The date became the start of a stage of the lifecycle.
     Stage(&'static str),
     /// The field was removed; `false` had no effect.
-    Gone,
+    Removed,
 }
 
 const EXPIRABLE: &[&str] = &["v1beta1.ExpirableVersion", "v1beta1.MachineImageVersion"];
@@ -47,7 +47,7 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: &["v1beta1.CloudProfileSpec"],
         old: "capabilities",
-        now: "is now `machineCapabilities`, an ordered list in which each entry has `name` and \
+        status: "is now `machineCapabilities`, an ordered list in which each entry has `name` and \
          `values`",
         help: "write `machineCapabilities: [{name: architecture, values: [amd64, arm64]}, …]`",
         change: FieldMigration::Definitions,
@@ -55,44 +55,44 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: WITH_FLAVORS,
         old: "capabilitySets",
-        now: "was renamed to `capabilityFlavors`",
+        status: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
         change: FieldMigration::Key("capabilityFlavors"),
     },
     RenamedField {
         owners: WITH_FLAVORS,
         old: "capabilityCombinations",
-        now: "was renamed to `capabilityFlavors`",
+        status: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
         change: FieldMigration::Key("capabilityFlavors"),
     },
     RenamedField {
         owners: IMAGE_VERSION,
         old: "capabilities",
-        now: "became `capabilityFlavors`, a list with one entry for each image of the version",
+        status: "became `capabilityFlavors`, a list with one entry for each image of the version",
         help: "write `capabilityFlavors: [{architecture: [amd64]}, …]`; only machine types have \
             `capabilities`",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: MAPPED_VERSION,
         old: "capabilities",
-        now: "belongs in `capabilityFlavors`, a list with one entry per provider image",
+        status: "belongs in `capabilityFlavors`, a list with one entry per provider image",
         help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, with an \
              image reference in each entry",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: &["v1alpha1.CloudProfileConfig"],
         old: "useOctavia",
-        now: "no longer exists: the OpenStack extension supports only Octavia load balancers",
+        status: "no longer exists: the OpenStack extension supports only Octavia load balancers",
         help: "remove it; list Octavia providers in `constraints.loadBalancerProviders`",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: IMAGE_VERSION,
         old: "minVersionForInPlaceUpdate",
-        now: "exists only in the API server's messages; manifests use \
+        status: "exists only in the API server's messages; manifests use \
          `inPlaceUpdates.minVersionForUpdate`",
         help: "write `inPlaceUpdates: {supported: true, minVersionForUpdate: …}`",
         change: FieldMigration::Under("inPlaceUpdates", "minVersionForUpdate"),
@@ -100,35 +100,35 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: &["v1beta1.Region"],
         old: "region",
-        now: "must be written as `name`",
+        status: "must be written as `name`",
         help: "write `name`",
         change: FieldMigration::Key("name"),
     },
     RenamedField {
         owners: &["v1beta1.Region"],
         old: "names",
-        now: "must be written as `zones`, and each zone is an object with a `name`",
+        status: "must be written as `zones`, and each zone is an object with a `name`",
         help: "write `zones: [{name: …}, …]`",
         change: FieldMigration::Zones,
     },
     RenamedField {
         owners: EXPIRABLE,
         old: "previewDate",
-        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
+        status: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: FieldMigration::Stage("preview"),
     },
     RenamedField {
         owners: EXPIRABLE,
         old: "supportedDate",
-        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
+        status: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: FieldMigration::Stage("supported"),
     },
     RenamedField {
         owners: EXPIRABLE,
         old: "deprecationDate",
-        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
+        status: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: FieldMigration::Stage("deprecated"),
     },
@@ -139,95 +139,95 @@ static RENAMES: &[RenamedField] = &[
             "v1beta1.MachineImageVersion",
         ],
         old: "classificationState",
-        now: "comes from a draft of GEP-32 and is now `classification`",
+        status: "comes from a draft of GEP-32 and is now `classification`",
         help: "write `classification`",
         change: FieldMigration::Key("classification"),
     },
     RenamedField {
         owners: KUBERNETES,
         old: "allowPrivilegedContainers",
-        now: "no longer exists because Kubernetes 1.25 has no PodSecurityPolicy",
+        status: "no longer exists because Kubernetes 1.25 has no PodSecurityPolicy",
         help: "restrict pods with labels `pod-security.kubernetes.io/enforce` on namespaces, or \
             set defaults in the PodSecurity plugin under `kubeAPIServer.admissionPlugins`",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: KUBERNETES,
         old: "enableStaticTokenKubeconfig",
-        now: "no longer exists: Gardener has removed static token kubeconfigs",
+        status: "no longer exists: Gardener has removed static token kubeconfigs",
         help: "request a short-lived kubeconfig from the subresource `shoots/adminkubeconfig` or \
             `shoots/viewerkubeconfig`",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: API_SERVER,
         old: "enableBasicAuthentication",
-        now: "no longer exists because Kubernetes 1.19 has no basic authentication",
+        status: "no longer exists because Kubernetes 1.19 has no basic authentication",
         help: "use the subresource `shoots/adminkubeconfig`, or `structuredAuthentication` for \
             users of an identity provider",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: API_SERVER,
         old: "oidcConfig",
-        now: "was replaced by `structuredAuthentication`",
+        status: "was replaced by `structuredAuthentication`",
         help: "put the issuer, client ID and claims in an AuthenticationConfiguration in a \
              ConfigMap, and reference it in `structuredAuthentication.configMapName`",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: &["v1beta1.KubeletConfig"],
         old: "systemReserved",
-        now: "no longer exists: put all reservations into `kubeReserved`",
+        status: "no longer exists: put all reservations into `kubeReserved`",
         help: "add the amounts to `kubeReserved`, which has the same fields",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: &["v1beta1.ServiceAccountConfig"],
         old: "signingKeySecretName",
-        now: "no longer exists: Gardener manages the signing key itself",
+        status: "no longer exists: Gardener manages the signing key itself",
         help: "remove it; to change the key, start a rotation of the service account key",
-        change: FieldMigration::Gone,
+        change: FieldMigration::Removed,
     },
     RenamedField {
         owners: WORKER,
         old: "autoScalerMin",
-        now: "must be written as `minimum`",
+        status: "must be written as `minimum`",
         help: "write `minimum`",
         change: FieldMigration::Key("minimum"),
     },
     RenamedField {
         owners: WORKER,
         old: "autoScalerMax",
-        now: "must be written as `maximum`",
+        status: "must be written as `maximum`",
         help: "write `maximum`",
         change: FieldMigration::Key("maximum"),
     },
     RenamedField {
         owners: WORKER,
         old: "machineType",
-        now: "must be written as `machine.type`",
+        status: "must be written as `machine.type`",
         help: "write `machine: {type: …}`",
         change: FieldMigration::Under("machine", "type"),
     },
     RenamedField {
         owners: WORKER,
         old: "volumeType",
-        now: "must be written as `volume.type`",
+        status: "must be written as `volume.type`",
         help: "write `volume: {type: …}`",
         change: FieldMigration::Under("volume", "type"),
     },
     RenamedField {
         owners: WORKER,
         old: "volumeSize",
-        now: "must be written as `volume.size`",
+        status: "must be written as `volume.size`",
         help: "write `volume: {size: …}`",
         change: FieldMigration::Under("volume", "size"),
     },
 ];
 
 /// The rename of a field of a type, if there is one.
-pub(crate) fn find(owner: &str, name: &str) -> Option<&'static RenamedField> {
+pub(crate) fn find_rename(owner: &str, name: &str) -> Option<&'static RenamedField> {
     RENAMES
         .iter()
         .find(|rename| rename.old == name && rename.owners.contains(&owner))

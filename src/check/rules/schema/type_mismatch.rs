@@ -6,7 +6,7 @@ use crate::base::model::shape::{ActualValue, ExpectedType, ShapeProblem};
 use crate::base::model::version::is_kubernetes_version;
 use crate::base::yaml::{NodeValue, Tree};
 use crate::check::rules::schema::location::{
-    enclosing_objects, flavor_of, flavor_step, is_plain, object_of, unquoted_span,
+    enclosing_objects, find_flavor, find_object_type, flavor_step, is_plain, unquoted_span,
 };
 use crate::check::rules::{FindingBuilder, ObjectView, edit, lookalike};
 use crate::edit::{map_to_definitions, names_to_objects};
@@ -16,16 +16,17 @@ pub(crate) struct TypeMismatch<'a> {
     pub view: &'a ObjectView<'a>,
     pub problem: &'a ShapeProblem,
     /// The field's description in messages.
-    pub what: String,
+    pub description: String,
 }
 
 impl TypeMismatch<'_> {
     /// Reports the mismatch and its consequence. `expectation` follows "must be".
     fn report_expected(&self, expectation: &str) -> FindingBuilder {
-        let consequence = super::consequence(self.view, self.problem, "cannot decode the object");
+        let consequence =
+            super::describe_consequence(self.view, self.problem, "cannot decode the object");
         self.report(format!(
             "{} must be {expectation}: {consequence}",
-            self.what
+            self.description
         ))
     }
 
@@ -103,7 +104,7 @@ pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType)
         ""
     };
     let (kind, intended) = match expected {
-        ExpectedType::Bool => ("a boolean", boolean(text).map(str::to_owned)),
+        ExpectedType::Bool => ("a boolean", parse_boolean(text).map(str::to_owned)),
         ExpectedType::Integer => (
             "an integer",
             text.parse::<i64>().ok().map(|number| number.to_string()),
@@ -138,7 +139,7 @@ pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType)
     }
 }
 
-fn boolean(text: &str) -> Option<&'static str> {
+fn parse_boolean(text: &str) -> Option<&'static str> {
     match text.to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" => Some("true"),
         "false" | "no" | "off" => Some("false"),
@@ -147,7 +148,7 @@ fn boolean(text: &str) -> Option<&'static str> {
 }
 
 /// A map where a list belongs.
-pub(crate) fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn report_map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
     let report = mismatch.report_expected("a list, not a map");
     if mismatch.problem.field == "spec.machineCapabilities" {
@@ -163,7 +164,7 @@ pub(crate) fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     report.help(
         match mismatch
             .shape()
-            .and_then(object_of)
+            .and_then(find_object_type)
             .and_then(|object_type| Some((object_type.field("name"), object_type.fields.first()?)))
         {
             Some((Some(_), _)) => {
@@ -178,7 +179,7 @@ pub(crate) fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 }
 
 /// A single value where a list belongs.
-pub(crate) fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn report_scalar_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let raw = mismatch.raw();
     if let Some(report) = report_provider_field(mismatch) {
         return report;
@@ -218,12 +219,12 @@ pub(crate) fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 /// Reports a `providerConfig` field in a `spec.machineImages` flavor.
 fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> {
     let tree = mismatch.tree();
-    let flavor = flavor_of(mismatch.view, &mismatch.problem.field)?;
+    let flavor = find_flavor(mismatch.view, &mismatch.problem.field)?;
     tree.get(flavor, "capabilities")
         .filter(|entry| tree.value(entry.value) == NodeValue::Mapping)?;
     let message = format!(
         "{} is not a capability: flavors in `spec.machineImages` list only capabilities",
-        mismatch.what
+        mismatch.description
     );
     Some(
         mismatch
@@ -233,13 +234,13 @@ fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> 
 }
 
 /// A single value where an object belongs: usually the name of one.
-pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
     let report = mismatch.report_expected("an object, not a single value");
     if matches!(mismatch.raw(), "..." | "…") {
         return report.help("if it marks omitted text, write a comment (`# …`) instead");
     }
-    let Some(object_type) = mismatch.shape().and_then(object_of) else {
+    let Some(object_type) = mismatch.shape().and_then(find_object_type) else {
         return report;
     };
     let Some(field) = ["name", "version", "type"]
@@ -248,7 +249,7 @@ pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     else {
         return report.help("write its fields, one on each line");
     };
-    if let Some(help) = lookalike::help(mismatch.raw()) {
+    if let Some(help) = lookalike::suggest_replacement(mismatch.raw()) {
         return report.help(help);
     }
     // `name:x` without a space is one word.
@@ -276,7 +277,7 @@ pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 }
 
 /// A list where a map or an object belongs.
-pub(crate) fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn report_list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let report = mismatch.report_expected("a map, not a list");
     let path = &mismatch.problem.field;
     if path.last_name() == "capabilities" && !path.is_element() || flavor_step(path).is_some() {

@@ -6,8 +6,8 @@ use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
 use crate::base::yaml::NodeId;
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
-use crate::check::rules::schema::lookup::{self, paths_of_field};
-use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, consequence, problems};
+use crate::check::rules::schema::lookup::{self, find_field_paths};
+use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, describe_consequence, select_problems};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 use crate::edit::rename_key;
 use crate::gardener::release_fields::find_field_change;
@@ -33,7 +33,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in view.item.possibly_newer_fields(view.settings.preview) {
         reporter.report(report_newer_field(view, &problem));
     }
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
             continue;
         };
@@ -63,7 +63,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if *crowd {
             let message = format!(
                 "`{name}` is one of many unknown fields: {}",
-                consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+                describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
             );
             reporter.report(
                 FindingBuilder::new(problem.span, &problem.field, message)
@@ -76,7 +76,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if let Some(step) = steps.last() {
             let known = || {
                 tree.entries(step.node)
-                    .filter_map(|entry| step.of.field(tree.key(entry.key)))
+                    .filter_map(|entry| step.object_type.field(tree.key(entry.key)))
                     .map(|field| field.name)
                     .collect()
             };
@@ -94,7 +94,10 @@ fn report_newer_field(view: &ObjectView<'_>, problem: &ShapeProblem) -> FindingB
         view.item.release()
     );
     let steps = enclosing_objects(view, &problem.field).0;
-    let fields = steps.last().into_iter().flat_map(|step| step.of.fields);
+    let fields = steps
+        .last()
+        .into_iter()
+        .flat_map(|step| step.object_type.fields);
     let help = near(name, fields.map(|field| field.name)).map_or_else(
         || "check the spelling, or upgrade cpcap".to_owned(),
         |intended| format!("did you mean `{intended}`?"),
@@ -120,21 +123,21 @@ fn report(
     };
     let message = format!(
         "{owner} has no field `{name}`: {}",
-        consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+        describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
     );
     let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
     let tree = &view.item.document.tree;
-    if let Some(help) = lookalike::help(name) {
+    if let Some(help) = lookalike::suggest_replacement(name) {
         return report.help(help);
     }
     if let Some(entry) = name.strip_prefix('-').filter(|entry| !entry.is_empty()) {
         return report.help(format!("a space is missing after `-`: write `- {entry}:`"));
     }
-    let fields = || step.of.fields.iter().map(|field| field.name);
+    let fields = || step.object_type.fields.iter().map(|field| field.name);
     if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
             .help(format!("did you mean `{intended}`?"))
-            .intended_field(sibling(&problem.field, intended));
+            .intended_field(sibling_path(&problem.field, intended));
         let edit = problem
             .key
             .and_then(|key| rename_key(tree, view.item.text, key, intended));
@@ -146,9 +149,9 @@ fn report(
             None => report,
         };
     }
-    let places = paths_of_field(kind, name);
+    let places = find_field_paths(kind, name);
     // A preview field is intentional, so point to the flag that enables it.
-    if let Some(preview) = step.of.preview_field(name) {
+    if let Some(preview) = step.object_type.preview_field(name) {
         let help = format!(
             "`{}` is part of the worker capabilities preview; pass --preview worker-capabilities \
              to validate it",
@@ -166,7 +169,7 @@ fn report(
             "provider settings belong in `{}.providerConfig`",
             step.path
         ));
-    } else if step.of.fields.len() <= MAX_LISTED_FIELDS {
+    } else if step.object_type.fields.len() <= MAX_LISTED_FIELDS {
         help.push_str(&format!(
             "valid fields here: {}",
             messages::quoted_list(fields())
@@ -178,6 +181,6 @@ fn report(
 }
 
 /// The path of a sibling field.
-fn sibling(path: &FieldPath, other: &str) -> FieldPath {
+fn sibling_path(path: &FieldPath, other: &str) -> FieldPath {
     path.parent().unwrap_or_default().field(other)
 }

@@ -21,10 +21,10 @@ pub(crate) struct VisitedValue<'v> {
 /// Restricts a traversal to values of certain shapes.
 #[derive(Debug)]
 pub(crate) struct ShapeFilter {
-    is: fn(&Shape) -> bool,
+    matches: fn(&Shape) -> bool,
     /// The object types that can contain such values. They are static, and their addresses are
     /// cheaper than their names to look up for every field of every object.
-    holders: BTreeSet<usize>,
+    containers: BTreeSet<usize>,
 }
 
 impl ShapeFilter {
@@ -32,8 +32,8 @@ impl ShapeFilter {
     #[must_use]
     pub(crate) fn new(is: fn(&Shape) -> bool) -> Self {
         let mut filter = Self {
-            is,
-            holders: BTreeSet::new(),
+            matches: is,
+            containers: BTreeSet::new(),
         };
         for kind in ObjectKind::ALL {
             if let Some(root) = schema::root(kind.as_str()) {
@@ -52,22 +52,22 @@ impl ShapeFilter {
                 let fields = object_type.fields.iter();
                 let holds = fields.filter(|field| self.add(&field.shape)).count() > 0;
                 if holds {
-                    self.holders.insert(ptr::from_ref(*object_type).addr());
+                    self.containers.insert(ptr::from_ref(*object_type).addr());
                 }
                 holds
             }
             _ => false,
         };
-        holds || (self.is)(shape)
+        holds || (self.matches)(shape)
     }
 
     fn may_be_in(&self, shape: &Shape) -> bool {
-        (self.is)(shape)
+        (self.matches)(shape)
             || match shape {
                 Shape::List(inner) | Shape::Map(inner) => self.may_be_in(inner),
-                Shape::Object(object_type) => {
-                    self.holders.contains(&ptr::from_ref(*object_type).addr())
-                }
+                Shape::Object(object_type) => self
+                    .containers
+                    .contains(&ptr::from_ref(*object_type).addr()),
                 _ => false,
             }
     }
@@ -93,7 +93,7 @@ pub(crate) fn visit_values(
         filter,
         visit,
     }
-    .value(visited);
+    .visit_value(visited);
 }
 
 struct SchemaWalker<'w> {
@@ -103,15 +103,18 @@ struct SchemaWalker<'w> {
 }
 
 impl SchemaWalker<'_> {
-    fn value(&mut self, visited: VisitedValue<'_>) {
+    fn visit_value(&mut self, visited: VisitedValue<'_>) {
         let tree = self.tree;
-        if self.filter.is_none_or(|filter| (filter.is)(visited.shape)) {
+        if self
+            .filter
+            .is_none_or(|filter| (filter.matches)(visited.shape))
+        {
             (self.visit)(visited);
         }
         match (visited.shape, tree.value(visited.node)) {
             (Shape::List(shape), NodeValue::Sequence) => {
                 for (index, node) in tree.items(visited.node).iter().enumerate() {
-                    self.value(VisitedValue {
+                    self.visit_value(VisitedValue {
                         node: *node,
                         key: None,
                         shape,
@@ -121,7 +124,7 @@ impl SchemaWalker<'_> {
             }
             (Shape::Map(shape), NodeValue::Mapping) => {
                 for entry in tree.entries(visited.node) {
-                    self.value(VisitedValue {
+                    self.visit_value(VisitedValue {
                         node: entry.value,
                         key: Some(entry.key),
                         shape,
@@ -139,7 +142,7 @@ impl SchemaWalker<'_> {
                         .filter
                         .is_none_or(|filter| filter.may_be_in(&field.shape))
                     {
-                        self.value(VisitedValue {
+                        self.visit_value(VisitedValue {
                             node: entry.value,
                             key: Some(entry.key),
                             shape: &field.shape,

@@ -1,5 +1,5 @@
-use crate::check::rules::schema::location::flavor_of;
-use crate::check::rules::schema::problems;
+use crate::check::rules::schema::location::find_flavor;
+use crate::check::rules::schema::select_problems;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::unnest_entry;
 
@@ -15,8 +15,8 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    for problem in problems(view, &RULE) {
-        let flavor = flavor_of(view, &problem.field);
+    for problem in select_problems(view, &RULE) {
+        let flavor = find_flavor(view, &problem.field);
         let shown = tree
             .entries(problem.node)
             .next()

@@ -1,5 +1,5 @@
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::check::rules::schema::problems;
+use crate::check::rules::schema::select_problems;
 use crate::check::rules::schema::type_mismatch::{self, TypeMismatch};
 use crate::check::rules::{ObjectView, Reporter, messages};
 
@@ -13,14 +13,14 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ShapeKind::WrongType { expected, found } = problem.kind else {
             continue;
         };
         let mismatch = TypeMismatch {
             view,
             problem,
-            what: describe_field(problem),
+            description: describe_field(problem),
         };
         reporter.report(match (expected, found) {
             (ExpectedType::String, ActualValue::Number | ActualValue::Bool(_)) => {
@@ -30,14 +30,14 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 ExpectedType::Bool | ExpectedType::Integer | ExpectedType::Number,
                 ActualValue::String,
             ) => type_mismatch::report_quoted(&mismatch, expected),
-            (ExpectedType::List, ActualValue::Map) => type_mismatch::map_for_list(&mismatch),
-            (ExpectedType::List, _) => type_mismatch::one_for_list(&mismatch),
+            (ExpectedType::List, ActualValue::Map) => type_mismatch::report_map_for_list(&mismatch),
+            (ExpectedType::List, _) => type_mismatch::report_scalar_for_list(&mismatch),
             (
                 ExpectedType::Object,
                 ActualValue::String | ActualValue::Number | ActualValue::Bool(_),
-            ) => type_mismatch::name_for_object(&mismatch),
+            ) => type_mismatch::report_scalar_for_object(&mismatch),
             (ExpectedType::Map | ExpectedType::Object, ActualValue::List) => {
-                type_mismatch::list_for_map(&mismatch)
+                type_mismatch::report_list_for_map(&mismatch)
             }
             _ => type_mismatch::report_generic(&mismatch, expected, found),
         });

@@ -39,7 +39,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             ambiguities
                 .entry((rows, machines))
                 .or_default()
-                .extend(class.all.iter().map(|version| (*version, group)));
+                .extend(class.members.iter().map(|version| (*version, group)));
         }
     }
     for ((_, machine_classes), mut ties) in ambiguities {
@@ -63,9 +63,9 @@ fn report(
     let message = format!(
         "{} of {} have the same values and are equally compatible with {}. The API server \
          accepts this, but Gardener cannot choose between the flavors, so machine creation fails",
-        names::flavors(group),
-        names::versions(versions),
-        names::machine_types(machines),
+        names::format_flavors(group),
+        names::format_versions(versions),
+        names::format_machine_types(machines),
     );
     let machine = machines
         .first()

@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let bastion = select_bastion(matcher, view.settings.now);
-    let Some(message) = message(view, matcher, &bastion) else {
+    let Some(message) = explain_failure(view, matcher, &bastion) else {
         return;
     };
     let (span, field) = locate_cause(matcher, &bastion);
@@ -48,7 +48,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let report = lists
         .into_iter()
         .fold(report, |report, list| report.needs(view.spec().field(list)));
-    reporter.report(report.help(help(view, matcher, &bastion)));
+    reporter.report(report.help(suggest_remedy(view, matcher, &bastion)));
 }
 
 /// Whether all fields that bastion selection depends on are present and decodable.
@@ -76,7 +76,7 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
 
 /// Explains why no bastion can start. Returns `None` on success, or if the cause is already a
 /// validation error.
-fn message<'a>(
+fn explain_failure<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
     bastion: &BastionSelection<'_>,
@@ -90,7 +90,7 @@ fn message<'a>(
             let requirements = BastionRequirements::new(view);
             let image = view.profile.machine_images.get(image.index);
             let mut versions = image.into_iter().flat_map(|image| image.versions.iter());
-            versions.all(|version| requirements.fault(version).is_some())
+            versions.all(|version| requirements.find_problem(version).is_some())
         }),
         Some(
             NoBastion::UnknownMachineType(_)
@@ -132,11 +132,14 @@ fn may_be_compatible<'a>(
     machine
         .architecture
         .is_some_and(|name| !ARCHITECTURES.contains(&name))
-        || versions(matcher, bastion).any(may_match)
+        || find_candidate_versions(matcher, bastion).any(may_match)
 }
 
 /// The candidate versions.
-fn versions(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> Range<usize> {
+fn find_candidate_versions(
+    matcher: &Matcher<'_, '_>,
+    bastion: &BastionSelection<'_>,
+) -> Range<usize> {
     bastion.image.map_or(0..matcher.versions().len(), |image| {
         matcher.range_of(image.index)
     })
@@ -156,12 +159,12 @@ fn describe_incompatible_version<'a>(
     );
     let compatible = matcher.verdict(machine, version) == PairVerdict::Fits
         || BastionRequirements::new(view)
-            .fault(version.version)
+            .find_problem(version.version)
             .is_some();
     (!compatible && !may_be_compatible(view, matcher, bastion)).then(|| {
         format!(
             "{}, set in `spec.bastion`, is incompatible with {}, {criterion}",
-            names::versions(&[version]),
+            names::format_versions(&[version]),
             bastion_messages::describe_machine_type(machine)
         )
     })
@@ -189,7 +192,7 @@ fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (S
     }
 }
 
-fn help(
+fn suggest_remedy(
     view: &ProfileView<'_>,
     matcher: &Matcher<'_, '_>,
     bastion: &BastionSelection<'_>,
@@ -206,7 +209,9 @@ fn help(
         bastion.version.is_some()
             || matcher.current(*version, view.settings.now) == Classification::Supported
     };
-    let versions: Vec<usize> = versions(matcher, bastion).filter(is_candidate).collect();
+    let versions: Vec<usize> = find_candidate_versions(matcher, bastion)
+        .filter(is_candidate)
+        .collect();
     let mut machines = matcher
         .machines()
         .iter()

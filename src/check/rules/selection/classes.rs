@@ -10,7 +10,7 @@ use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher
 
 /// The budget of capability comparisons, after which the remaining version classes are skipped.
 /// Realistic profiles stay far below it.
-const MOST_COMPARISONS: usize = 50_000_000;
+const MAX_COMPARISONS: usize = 50_000_000;
 
 /// The equivalence classes of a profile's machine types and versions.
 pub(super) struct ProfileClasses<'a> {
@@ -26,7 +26,7 @@ pub(super) struct EquivalenceClass<T> {
     pub(super) class: usize,
     pub(super) first: T,
     /// All members, in profile order.
-    pub(super) all: Vec<T>,
+    pub(super) members: Vec<T>,
 }
 
 pub(super) type MachineClass<'a> = EquivalenceClass<&'a IndexedMachineType<'a, 'a>>;
@@ -51,20 +51,20 @@ impl<'a> ProfileClasses<'a> {
             .machines()
             .iter()
             .partition(|machine| is_usable(machine));
-        let machines = by_class(
+        let machines = group_by_class(
             matcher.machine_classes(),
             usable.into_iter().map(|machine| (machine.class, machine)),
         );
-        let unusable = by_class(
+        let unusable = group_by_class(
             matcher.machine_classes(),
             unusable.into_iter().map(|machine| (machine.class, machine)),
         );
         let versions = matcher
             .versions()
             .iter()
-            .filter(|version| classify(view, version) != Classification::Expired)
+            .filter(|version| classify_version(view, version) != Classification::Expired)
             .map(|version| (version.class, version));
-        let mut versions = by_class(matcher.version_classes(), versions);
+        let mut versions = group_by_class(matcher.version_classes(), versions);
         let (mut comparisons, count) = (0usize, versions.len());
         let per_flavor = matcher
             .machine_classes()
@@ -72,7 +72,7 @@ impl<'a> ProfileClasses<'a> {
         versions.retain(|class| {
             comparisons = comparisons
                 .saturating_add(per_flavor.saturating_mul(class.first.flavors.len() + 1));
-            comparisons <= MOST_COMPARISONS
+            comparisons <= MAX_COMPARISONS
         });
         let complete = versions.len() == count;
         Some(Self {
@@ -130,7 +130,7 @@ impl<'a> ProfileClasses<'a> {
             .machines
             .iter()
             .filter(in_classes)
-            .flat_map(|class| class.all.iter().copied())
+            .flat_map(|class| class.members.iter().copied())
             .collect();
         machines.sort_by_key(|machine| machine.machine_type.at);
         machines
@@ -253,7 +253,7 @@ impl<'a> ProfileClasses<'a> {
 }
 
 /// Returns the current classification of a version.
-pub(super) fn classify<'t>(
+pub(super) fn classify_version<'t>(
     view: &ProfileView<'_>,
     version: &IndexedImageVersion<'_, 't>,
 ) -> CurrentClassification<'t> {
@@ -300,7 +300,7 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
     })
 }
 
-fn by_class<T: Copy>(
+fn group_by_class<T: Copy>(
     class_count: usize,
     items: impl Iterator<Item = (usize, T)>,
 ) -> Vec<EquivalenceClass<T>> {
@@ -308,12 +308,12 @@ fn by_class<T: Copy>(
         std::iter::repeat_with(|| None).take(class_count).collect();
     for (index, item) in items {
         match classes.get_mut(index) {
-            Some(Some(class)) => class.all.push(item),
+            Some(Some(class)) => class.members.push(item),
             Some(empty) => {
                 *empty = Some(EquivalenceClass {
                     class: index,
                     first: item,
-                    all: vec![item],
+                    members: vec![item],
                 });
             }
             None => {}

@@ -23,12 +23,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         if !explicit.is_listed(*definition.name) {
             // It may only look unused because of a typo, which is reported separately.
-            if !explicit.strange_names {
-                reporter.report(capability(definition, &path));
+            if !explicit.has_undefined_names {
+                reporter.report(report_capability(definition, &path));
             }
             continue;
         }
-        if explicit.strange_values.contains(*definition.name) {
+        if explicit.with_undefined_values.contains(*definition.name) {
             continue;
         }
         let (flavors, machine_types) = (&explicit.flavors, &explicit.machine_types);
@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
+fn report_capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message =
         format!("no machine type or flavor uses the capability {name}, so it has no effect");

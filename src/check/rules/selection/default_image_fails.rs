@@ -9,7 +9,7 @@ use crate::gardener::matching::{
     default_image,
 };
 
-use super::classes::{ProfileClasses, classify, has_known_architectures, is_readable};
+use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;
 
 rule!(
@@ -21,7 +21,7 @@ rule!(
 );
 
 /// Maximum number of machine class and version pairs compared.
-const MOST_PAIRS: usize = 1_000_000;
+const MAX_PAIRS: usize = 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum DefaultingFailure {
@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for class in classes
         .machines()
         .iter()
-        .take(MOST_PAIRS / matcher.versions().len().max(1))
+        .take(MAX_PAIRS / matcher.versions().len().max(1))
     {
         let compatible =
             |version: &IndexedImageVersion<'_, '_>| matcher.answer(class.first, version).compatible;
@@ -54,7 +54,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if !view.vocabulary.is_empty() && !matcher.versions().iter().any(compatible) {
             continue;
         }
-        if let Some(failure) = failure(view, class.first) {
+        if let Some(failure) = find_failure(view, class.first) {
             failures.entry(failure).or_default().push(class.class);
         }
     }
@@ -84,7 +84,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the selected image and the reason why defaulting fails.
-fn failure<'a>(
+fn find_failure<'a>(
     view: &ProfileView<'a>,
     machine: &'a IndexedMachineType<'a, 'a>,
 ) -> Option<(usize, DefaultingFailure)> {
@@ -96,7 +96,7 @@ fn failure<'a>(
     };
     match default_image(matcher, Some(machine), request, view.settings.now) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
-            let inactive = !classify(view, version).is_active();
+            let inactive = !classify_version(view, version).is_active();
             inactive.then_some((
                 version.image_index,
                 DefaultingFailure::Inactive(version.version_index),
@@ -165,9 +165,9 @@ fn report<'a>(
         ),
         DefaultingFailure::Inactive(version) => {
             let version = image_versions().find(|other| other.version_index == version)?;
-            let state = classify(view, version);
-            let best =
-                image_versions().filter(|other| classify(view, other) == Classification::Supported);
+            let state = classify_version(view, version);
+            let best = image_versions()
+                .filter(|other| classify_version(view, other) == Classification::Supported);
             let other = best
                 .rev()
                 .find(|version| matcher.answer(machine, version).compatible);
@@ -187,7 +187,7 @@ fn report<'a>(
     };
     let message = format!(
         "the API server rejects a Shoot that uses {} without specifying an image. {explanation}",
-        names::machine_types(machines)
+        names::format_machine_types(machines)
     );
     let alternatives = images
         .iter()
@@ -229,7 +229,9 @@ fn has_default_version<'a>(
         return false;
     };
     match default_image(matcher, Some(machine), request, view.settings.now) {
-        Ok(DefaultImageVersion::Chosen { version, .. }) => classify(view, version).is_active(),
+        Ok(DefaultImageVersion::Chosen { version, .. }) => {
+            classify_version(view, version).is_active()
+        }
         Ok(DefaultImageVersion::Kept) | Err(_) => false,
     }
 }

@@ -61,7 +61,7 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
     let message = format!(
         "{}, but the operator guide predicts {}{explanation}",
         group.describe_selection(),
-        names::flavor(group.selection.loser)
+        names::format_flavor(group.selection.loser)
     );
     group
         .report(classes, message, "the operator guide predicts this flavor")

@@ -43,10 +43,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             else {
                 continue;
             };
-            by_row
-                .entry(row)
-                .or_default()
-                .extend(class.all.iter().map(|version| (*version, group.clone())));
+            by_row.entry(row).or_default().extend(
+                class
+                    .members
+                    .iter()
+                    .map(|version| (*version, group.clone())),
+            );
         }
     }
     for mut duplicates in by_row.into_values() {
@@ -67,8 +69,8 @@ fn report(
     let message = format!(
         "{} of {} have the same values. Nothing fails yet, but if these flavors become the best \
          match for a machine type, its machines cannot be created",
-        names::flavors(group),
-        names::versions(versions),
+        names::format_flavors(group),
+        names::format_versions(versions),
     );
     ties::report_tie(view, version, group, None, message).help(
         "add the capability that distinguishes the provider images, or keep only one flavor. \

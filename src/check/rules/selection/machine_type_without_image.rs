@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if let Some(nearest) = ClosestMismatch::find(
             &classes,
             std::iter::once(machine.first),
-            &nearest::flavors(versions),
+            &nearest::list_flavors(versions),
         ) {
             groups
                 .entry(nearest.cause())
@@ -70,26 +70,32 @@ fn report(
     let message = format!(
         "no image version is compatible with {}, so the API server rejects every worker pool that \
          uses {}. The closest match is {} of {}: {}",
-        names::machine_types(machines),
+        names::format_machine_types(machines),
         if machines.len() == 1 { "it" } else { "them" },
-        names::flavor(nearest.flavor),
-        names::versions(&[nearest.version]),
-        names::clashes(&nearest.clashes),
+        names::format_flavor(nearest.flavor),
+        names::format_versions(&[nearest.version]),
+        names::describe_conflicts(&nearest.conflicts),
     );
     let mut report = names::report_machine_type(machine, classes.matcher.machines(), message).help(
         "add a compatible flavor to an image, correct the machine type's capabilities, or set \
          `usable: false` until an image exists. Omitting a capability is the same as listing all \
          of its values",
     );
-    if let Some(clash) = nearest.clashes.first() {
+    if let Some(clash) = nearest.conflicts.first() {
         report = report
             .also(
                 clash.machine.span,
-                format!("the machine type has {}", names::list(&clash.machine)),
+                format!(
+                    "the machine type has {}",
+                    names::format_values(&clash.machine)
+                ),
             )
             .also(
                 clash.flavor.span,
-                format!("the flavor requires {}", names::list(&clash.flavor)),
+                format!(
+                    "the flavor requires {}",
+                    names::format_values(&clash.flavor)
+                ),
             );
         report = classes.label_definition(report, clash.capability);
     }

@@ -5,7 +5,7 @@ use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::classes::{ProfileClasses, classify};
+use super::classes::{ProfileClasses, classify_version};
 use super::names;
 
 rule!(
@@ -27,9 +27,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .map(|class| {
             class
-                .all
+                .members
                 .iter()
-                .any(|version| classify(view, version) == Classification::Supported)
+                .any(|version| classify_version(view, version) == Classification::Supported)
         })
         .collect();
     let mut groups: BTreeMap<Vec<usize>, Vec<usize>> = BTreeMap::new();
@@ -49,16 +49,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let versions = compatible
             .iter()
             .filter_map(|index| classes.versions().get(*index))
-            .flat_map(|class| class.all.iter().copied());
+            .flat_map(|class| class.members.iter().copied());
         let versions: Vec<_> = versions.collect();
         // Prefer the classification closest to `supported`.
-        let best = versions
-            .iter()
-            .min_by_key(|version| match classify(view, version).rank() {
-                Classification::Deprecated => 0,
-                Classification::Preview => 1,
-                _ => 2,
-            });
+        let best =
+            versions
+                .iter()
+                .min_by_key(|version| match classify_version(view, version).rank() {
+                    Classification::Deprecated => 0,
+                    Classification::Preview => 1,
+                    _ => 2,
+                });
         let machines = classes.machines_of(&machine_classes);
         // If the problem is entirely inherited, it is reported on the parent.
         let inherited =
@@ -77,13 +78,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 machine,
                 &versions,
                 version,
-                classify(view, version).as_str(),
+                classify_version(view, version).as_str(),
             );
             reporter.report(report.also(
                 state_span(version),
                 format!(
                     "this version's classification is `{}`",
-                    classify(view, version)
+                    classify_version(view, version)
                 ),
             ));
         }
@@ -114,8 +115,8 @@ fn report(
     let message = format!(
         "there is no `supported` image version for {}. The best match{out_of} is {}, \
          classified as {}{consequence}",
-        names::machine_types(machines),
-        names::versions(&[best]),
+        names::format_machine_types(machines),
+        names::format_versions(&[best]),
         messages::quoted(state),
     );
     names::report_machine_type(machine, classes.matcher.machines(), message).help(

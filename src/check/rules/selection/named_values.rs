@@ -13,11 +13,11 @@ pub(super) struct ExplicitValues<'t> {
     pub(super) machine_types: BTreeMap<&'t str, BTreeSet<&'t str>>,
     pub(super) flavors: BTreeMap<&'t str, BTreeSet<&'t str>>,
     /// Whether the profile uses an undefined capability, which may be a typo.
-    pub(super) strange_names: bool,
+    pub(super) has_undefined_names: bool,
     /// The capabilities with an undefined value in use.
-    pub(super) strange_values: BTreeSet<&'t str>,
+    pub(super) with_undefined_values: BTreeSet<&'t str>,
     /// The capability and value pairs that are a flavor's only value for that capability.
-    pub(super) alone: BTreeSet<(&'t str, &'t str)>,
+    pub(super) sole_values: BTreeSet<(&'t str, &'t str)>,
 }
 
 impl<'t> ExplicitValues<'t> {
@@ -31,12 +31,12 @@ impl<'t> ExplicitValues<'t> {
         let mut explicit = Self {
             machine_types: BTreeMap::new(),
             flavors: BTreeMap::new(),
-            strange_names: false,
-            strange_values: BTreeSet::new(),
-            alone: BTreeSet::new(),
+            has_undefined_names: false,
+            with_undefined_values: BTreeSet::new(),
+            sole_values: BTreeSet::new(),
         };
         for machine_type in profile.machine_types.iter() {
-            add(&mut explicit.machine_types, &machine_type.capabilities);
+            add_values(&mut explicit.machine_types, &machine_type.capabilities);
         }
         let mut versions = profile
             .machine_images
@@ -47,21 +47,21 @@ impl<'t> ExplicitValues<'t> {
             return None;
         }
         for flavor in versions.flat_map(|version| version.capability_flavors.iter()) {
-            add(&mut explicit.flavors, &flavor.capabilities);
+            add_values(&mut explicit.flavors, &flavor.capabilities);
             for capability in &flavor.capabilities {
                 if let Some((first, rest)) = capability.values.split_first()
                     && rest.iter().all(|value| value.value == first.value)
                 {
-                    explicit.alone.insert((*capability.name, first.value));
+                    explicit.sole_values.insert((*capability.name, first.value));
                 }
             }
         }
         for (name, values) in explicit.machine_types.iter().chain(&explicit.flavors) {
             match vocabulary.get(name) {
-                None => explicit.strange_names = true,
+                None => explicit.has_undefined_names = true,
                 Some(definition) if values.iter().all(|value| definition.has(value)) => {}
                 Some(_) => {
-                    explicit.strange_values.insert(name);
+                    explicit.with_undefined_values.insert(name);
                 }
             }
         }
@@ -85,7 +85,10 @@ pub(super) fn contains_value(
         .is_some_and(|values| values.contains(value))
 }
 
-fn add<'t>(explicit: &mut BTreeMap<&'t str, BTreeSet<&'t str>>, capabilities: &Capabilities<'t>) {
+fn add_values<'t>(
+    explicit: &mut BTreeMap<&'t str, BTreeSet<&'t str>>,
+    capabilities: &Capabilities<'t>,
+) {
     for capability in capabilities {
         explicit
             .entry(*capability.name)

@@ -11,16 +11,20 @@ use crate::gardener::matching::{
 const NAMED: usize = 3;
 
 /// `machine type ...` or `machine types ...`.
-pub(in crate::check::rules) fn machine_types(machines: &[&IndexedMachineType<'_, '_>]) -> String {
+pub(in crate::check::rules) fn format_machine_types(
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> String {
     let names = messages::quoted_short_list(
         machines.iter().map(|machine| *machine.machine_type.name),
         NAMED,
     );
-    format!("machine type{} {names}", plural(machines))
+    format!("machine type{} {names}", noun_suffix(machines))
 }
 
 /// `version ... of image ...`, or several.
-pub(in crate::check::rules) fn versions(versions: &[&IndexedImageVersion<'_, '_>]) -> String {
+pub(in crate::check::rules) fn format_versions(
+    versions: &[&IndexedImageVersion<'_, '_>],
+) -> String {
     let same_image = versions
         .windows(2)
         .all(|pair| matches!(pair, [a, b] if a.image_index == b.image_index));
@@ -32,7 +36,7 @@ pub(in crate::check::rules) fn versions(versions: &[&IndexedImageVersion<'_, '_>
             );
             format!(
                 "version{} {names} of image {}",
-                plural(versions),
+                noun_suffix(versions),
                 messages::quoted(*first.image.name)
             )
         }
@@ -50,12 +54,12 @@ pub(in crate::check::rules) fn versions(versions: &[&IndexedImageVersion<'_, '_>
 }
 
 /// The plural suffix of a noun.
-pub(in crate::check::rules) fn plural<T>(items: &[T]) -> &'static str {
+pub(in crate::check::rules) fn noun_suffix<T>(items: &[T]) -> &'static str {
     if items.len() == 1 { "" } else { "s" }
 }
 
 /// The suffix of a verb whose subject is `items`.
-pub(in crate::check::rules) fn verb<T>(items: &[T]) -> &'static str {
+pub(in crate::check::rules) fn verb_suffix<T>(items: &[T]) -> &'static str {
     if items.len() == 1 { "s" } else { "" }
 }
 
@@ -92,11 +96,11 @@ pub(super) fn report_machine_type(
 }
 
 /// Formats a flavor by its index.
-pub(in crate::check::rules) fn flavor(index: usize) -> String {
+pub(in crate::check::rules) fn format_flavor(index: usize) -> String {
     format!("`capabilityFlavors[{index}]`")
 }
 
-pub(in crate::check::rules) fn flavors(indexes: &[usize]) -> String {
+pub(in crate::check::rules) fn format_flavors(indexes: &[usize]) -> String {
     let names: Vec<String> = indexes
         .iter()
         .map(|index| format!("capabilityFlavors[{index}]"))
@@ -124,12 +128,12 @@ pub(in crate::check::rules) fn flavor_span(
 }
 
 /// Describes why a machine type and a flavor are incompatible, as a clause.
-pub(in crate::check::rules) fn clashes(clashes: &[CapabilityConflict<'_>]) -> String {
+pub(in crate::check::rules) fn describe_conflicts(clashes: &[CapabilityConflict<'_>]) -> String {
     let describe_conflict = |conflict: &CapabilityConflict<'_>| {
         let (capability, machine, flavor) = (
             messages::quoted(conflict.capability),
-            list(&conflict.machine),
-            list(&conflict.flavor),
+            format_values(&conflict.machine),
+            format_values(&conflict.flavor),
         );
         match conflict.worker {
             Some(worker) => {
@@ -153,7 +157,7 @@ pub(in crate::check::rules) fn clashes(clashes: &[CapabilityConflict<'_>]) -> St
 }
 
 /// Formats the values of a machine type or flavor.
-pub(in crate::check::rules) fn list(values: &CapabilityValues<'_>) -> String {
+pub(in crate::check::rules) fn format_values(values: &CapabilityValues<'_>) -> String {
     match values.origin {
         ValuesOrigin::Written | ValuesOrigin::Converted if values.values.is_empty() => {
             "none".to_owned()

@@ -10,7 +10,7 @@ pub(super) struct ClosestMismatch<'a> {
     pub(super) version: &'a IndexedImageVersion<'a, 'a>,
     /// The flavor's index.
     pub(super) flavor: usize,
-    pub(super) clashes: Vec<CapabilityConflict<'a>>,
+    pub(super) conflicts: Vec<CapabilityConflict<'a>>,
 }
 
 /// The conflicting capabilities and values. Equal conflicts share a finding.
@@ -52,13 +52,13 @@ impl<'a> ClosestMismatch<'a> {
             machine,
             version,
             flavor,
-            clashes,
+            conflicts: clashes,
         })
     }
 
     /// The key by which findings are grouped.
     pub(super) fn cause(&self) -> MismatchKey<'a> {
-        self.clashes
+        self.conflicts
             .iter()
             .map(|clash| {
                 (
@@ -72,7 +72,7 @@ impl<'a> ClosestMismatch<'a> {
 }
 
 /// All flavors of some versions.
-pub(super) fn flavors<'k, 'a: 'k>(
+pub(super) fn list_flavors<'k, 'a: 'k>(
     versions: impl Iterator<Item = &'a IndexedImageVersion<'a, 'a>> + Clone + 'k,
 ) -> impl Iterator<Item = (&'a IndexedImageVersion<'a, 'a>, usize)> + Clone + 'k {
     versions.flat_map(|version| (0..version.flavors.len()).map(move |flavor| (version, flavor)))

@@ -73,7 +73,7 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
     let message = format!(
         "{} instead of {}{explanation}",
         group.describe_selection(),
-        names::flavor(group.selection.loser)
+        names::format_flavor(group.selection.loser)
     );
     let report = group.report(classes, message, "this flavor is also compatible");
     report.help(

@@ -27,11 +27,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         // A misspelled value has its own finding.
-        if explicit.strange_names || explicit.strange_values.contains(name) {
+        if explicit.has_undefined_names || explicit.with_undefined_values.contains(name) {
             continue;
         }
         if !explicit.machine_types.contains_key(name) {
-            reporter.report(capability(definition, &path));
+            reporter.report(report_capability(definition, &path));
             continue;
         }
         // A flavor's only value does affect compatibility: it matches only machine types that omit
@@ -39,7 +39,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let only_preferred = |value: &str| {
             in_flavors.contains(value)
                 && !contains_value(&explicit.machine_types, name, value)
-                && !explicit.alone.contains(&(name, value))
+                && !explicit.sole_values.contains(&(name, value))
         };
         let label = "this value also affects only preference";
         let describe = |values: &str, several| describe_values(name, values, several);
@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
+fn report_capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message = format!(
         "no machine type sets the capability {name}, so all machine types support every value. \

@@ -6,7 +6,7 @@ use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 
 use super::bastion_fails::is_readable;
-use super::names::plural;
+use super::names::noun_suffix;
 
 rule!(
     "selection/unavailable-bastion-machine-type",
@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if let Some(first) = regions.first() {
         let (names, suffix) = (
             messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED),
-            plural(&regions),
+            noun_suffix(&regions),
         );
         let message = format!(
             "{description}, is not available in any zone of region{suffix} {names}: no bastion can \

@@ -43,7 +43,7 @@ pub(super) fn group_selections<'a>(
         let flavors = &class.first.flavors;
         for ((winner, loser), machines) in pairs {
             let key = ((flavors.get(winner), flavors.get(loser)), machines);
-            let selections = class.all.iter().map(|version| UnexpectedSelection {
+            let selections = class.members.iter().map(|version| UnexpectedSelection {
                 version,
                 winner,
                 loser,
@@ -72,10 +72,10 @@ impl<'a> SelectionGroup<'a> {
     pub(super) fn describe_selection(&self) -> String {
         format!(
             "for {}, {} get{} {}",
-            names::versions(&self.versions),
-            names::machine_types(&self.machines),
-            names::verb(&self.machines),
-            names::flavor(self.selection.winner)
+            names::format_versions(&self.versions),
+            names::format_machine_types(&self.machines),
+            names::verb_suffix(&self.machines),
+            names::format_flavor(self.selection.winner)
         )
     }
 
@@ -108,7 +108,7 @@ impl<'a> SelectionGroup<'a> {
                 .deciding(classes)
                 .map(|bit| classes.matcher.values(capabilities, bit.capability));
             let has = values.map_or_else(String::new, |values| {
-                format!(" and supports {}", names::list(&values))
+                format!(" and supports {}", names::format_values(&values))
             });
             report = report.also(
                 machine.machine_type.name.span,

@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         for (cause, flavor, winner) in unselected_flavors(&classes, class) {
             // Inherited flavors are reported on the parent, since a child cannot change them.
             let own = class
-                .all
+                .members
                 .iter()
                 .filter(|version| !names::flavor_span(version, flavor).is_elsewhere());
             by_cause
@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         unselected.sort_by_key(|entry| (entry.version.version.at(), entry.flavor));
         if let Some(first) = unselected.first().copied() {
             reporter.report(match cause {
-                UnselectedReason::Beaten(..) => {
+                UnselectedReason::Outranked(..) => {
                     report_never_preferred(&classes, first, &unselected)
                 }
                 UnselectedReason::Value(capability, values) => {
@@ -63,8 +63,8 @@ fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
     };
     let name = format!(
         "{} of {}",
-        names::flavor(first.flavor),
-        names::versions(&[first.version])
+        names::format_flavor(first.flavor),
+        names::format_versions(&[first.version])
     );
     if rest.is_empty() {
         name
@@ -119,7 +119,7 @@ fn report_incompatible(
                 let name = messages::quoted(*nearest.machine.machine_type.name);
                 format!(
                     ". The closest match is {name}: {}",
-                    names::clashes(&nearest.clashes)
+                    names::describe_conflicts(&nearest.conflicts)
                 )
             });
             format!(
@@ -140,12 +140,15 @@ fn report_incompatible(
     let report = names::report_flavor(version, flavor, message)
         .severity(Severity::Note)
         .help(help);
-    let Some(clash) = nearest.as_ref().and_then(|nearest| nearest.clashes.first()) else {
+    let Some(clash) = nearest
+        .as_ref()
+        .and_then(|nearest| nearest.conflicts.first())
+    else {
         return report;
     };
     let label = format!(
         "the closest machine type has {}",
-        names::list(&clash.machine)
+        names::format_values(&clash.machine)
     );
     classes.label_definition(report.also(clash.machine.span, label), clash.capability)
 }
@@ -176,7 +179,7 @@ fn report_never_preferred(
         describe_flavors(unselected),
         if unselected.len() == 1 { "is" } else { "are" },
         messages::artifacts::NEVER_PREFERRED,
-        names::flavor(winner),
+        names::format_flavor(winner),
     );
     let mut report = names::report_flavor(version, flavor, message)
         .also(

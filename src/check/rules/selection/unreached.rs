@@ -16,7 +16,7 @@ pub(super) enum UnselectedReason<'a> {
     /// Each value has its machine types, but no machine type has them all.
     Combination(&'a CapabilityRow<'a>),
     /// Selection always prefers these flavors.
-    Beaten(&'a CapabilityRow<'a>, Vec<&'a CapabilityRow<'a>>),
+    Outranked(&'a CapabilityRow<'a>, Vec<&'a CapabilityRow<'a>>),
 }
 
 /// A flavor that selection never chooses.
@@ -79,20 +79,24 @@ pub(super) fn unselected_flavors<'a>(
                 .iter()
                 .filter_map(|winner| class.first.flavors.get(*winner))
                 .collect();
-            unselected.push((UnselectedReason::Beaten(row, rows), index, Some(winner)));
+            unselected.push((UnselectedReason::Outranked(row, rows), index, Some(winner)));
         } else if compatible.is_empty()
             && !classes
                 .machines()
                 .iter()
                 .any(|machine| classes.may_be_compatible(machine.first, class.first, index))
         {
-            unselected.push((cause(classes, class.first, index, row), index, None));
+            unselected.push((
+                explain_incompatibility(classes, class.first, index, row),
+                index,
+                None,
+            ));
         }
     }
     unselected
 }
 
-fn cause<'a>(
+fn explain_incompatibility<'a>(
     classes: &ProfileClasses<'a>,
     version: &'a IndexedImageVersion<'a, 'a>,
     flavor: usize,

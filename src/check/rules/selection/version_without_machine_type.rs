@@ -47,7 +47,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let nearest = ClosestMismatch::find(
             &classes,
             machines,
-            &nearest::flavors(std::iter::once(class.first)),
+            &nearest::list_flavors(std::iter::once(class.first)),
         );
         if let Some(nearest) = nearest.filter(|_| is_valid) {
             let compatible = |row| {
@@ -66,7 +66,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .entry((unusable, nearest.cause()))
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
-                .extend(&class.all);
+                .extend(&class.members);
         }
     }
     for ((unusable, _), (nearest, mut versions)) in groups {
@@ -92,13 +92,13 @@ fn report(
     let version = versions.first().copied().unwrap_or(nearest.version);
     let subject = format!(
         "{} support{}",
-        names::versions(versions),
-        names::verb(versions)
+        names::format_versions(versions),
+        names::verb_suffix(versions)
     );
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
         "The closest match is machine type {name}: {}",
-        names::clashes(&nearest.clashes)
+        names::describe_conflicts(&nearest.conflicts)
     );
     let (message, help) = match unusable {
         None => (
@@ -125,17 +125,20 @@ fn report(
         message,
     )
     .help(help);
-    if let Some(clash) = nearest.clashes.first() {
+    if let Some(clash) = nearest.conflicts.first() {
         report = report
             .also(
                 clash.flavor.span,
-                format!("the flavor requires {}", names::list(&clash.flavor)),
+                format!(
+                    "the flavor requires {}",
+                    names::format_values(&clash.flavor)
+                ),
             )
             .also(
                 clash.machine.span,
                 format!(
                     "the closest machine type has {}",
-                    names::list(&clash.machine)
+                    names::format_values(&clash.machine)
                 ),
             );
         report = classes.label_definition(report, clash.capability);

@@ -12,7 +12,7 @@ rule!(
 );
 
 /// Maximum number of other candidates shown.
-const SHOWN: usize = 3;
+const MAX_LISTED: usize = 3;
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let tied = view.referred.is_tied(view.item);
@@ -61,7 +61,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             "check each landscape in its own run, or pass only the right profile"
         });
-    for other in view.namesakes.iter().filter(is_other).take(SHOWN) {
+    for other in view.namesakes.iter().filter(is_other).take(MAX_LISTED) {
         report = report.also_in(other.name_at(), ignored);
     }
     reporter.report(report);

@@ -26,17 +26,17 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             "maintenance will fail for {}, which runs {}. This version must be replaced because \
              {}. However, {obstacle}",
             update.describe_component(),
-            update.version(),
+            update.describe_version(),
             update.describe_cause(cause)
         );
-        let candidates = update.candidates();
+        let candidates = update.describe_excluded_versions();
         let others = if candidates.is_empty() {
             String::new()
         } else {
             format!(". Excluded versions: {}", candidates.join("; "))
         };
         let mut report = update.report(message).help(format!("{help}{others}"));
-        if let Some(listed) = update.listed(update.index) {
+        if let Some(listed) = update.find_profile_entry(update.index) {
             report = view.label_in_profile(
                 report,
                 listed.because(),
@@ -45,11 +45,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
         reporter.report(report);
     }
-    images_blocked(view, reporter);
+    report_blocked_images(view, reporter);
 }
 
 /// Reports a pool whose missing machine type or image blocks the image updates of all pools.
-fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(Err(fault)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
         return;
     };

@@ -27,18 +27,18 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             "the next maintenance window force-updates {} from {} to {}{although}. The current \
              version {}",
             update.describe_component(),
-            update.version(),
+            update.describe_version(),
             messages::quoted(to.to),
-            update.filtered(filter)
+            update.describe_filter(filter)
         );
         let mut report = update.report(message).help(
             "if the current version does support this pool, correct its entry in the profile. \
              Otherwise, update the pool before the next maintenance window",
         );
-        if let Some(listed) = update.listed(update.index) {
+        if let Some(listed) = update.find_profile_entry(update.index) {
             report = view.label_in_profile(report, listed.version.span, "the version in use");
         }
-        if let Some(listed) = update.listed(to.index) {
+        if let Some(listed) = update.find_profile_entry(to.index) {
             report = view.label_in_profile(report, listed.version.span, "update target");
         }
         reporter.report(report);

@@ -14,7 +14,7 @@ rule!(
 );
 
 /// How many flavors a message explains.
-const MOST_FLAVORS: usize = 3;
+const MAX_FLAVORS: usize = 3;
 
 pub(crate) fn report(
     view: &ErrorView<'_>,
@@ -29,8 +29,8 @@ pub(crate) fn report(
     let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
         format!(
             "{} does not match ({})",
-            names::flavor(index),
-            names::clashes(clashes)
+            names::format_flavor(index),
+            names::describe_conflicts(clashes)
         )
     });
     let message = format!(
@@ -40,7 +40,7 @@ pub(crate) fn report(
         messages::quoted(*machine.machine_type.name),
         view.quoted_value(),
         messages::quoted(*version.image.name),
-        messages::truncate_list(flavors, MOST_FLAVORS, "and ").join("; "),
+        messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "),
     );
     let help = images::describe_compatible_versions(
         view,

@@ -12,7 +12,7 @@ rule!(
 );
 
 /// The unconditional default of older Gardener versions.
-const USUAL: &str = "amd64";
+const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(catalog) = view.catalog_if_defaulted() else {
@@ -22,14 +22,14 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let Some(architecture) = worker
             .architecture
             .value
-            .filter(|name| written.architecture.is_none() && *name != USUAL)
+            .filter(|name| written.architecture.is_none() && *name != DEFAULT_ARCHITECTURE)
         else {
             continue;
         };
         let path = WORKERS.index(index);
         let message = format!(
             "pool {} inherits the architecture {} from machine type {}; older Gardener versions \
-             default to `{USUAL}` and then reject the Shoot",
+             default to `{DEFAULT_ARCHITECTURE}` and then reject the Shoot",
             messages::quoted(*worker.name),
             messages::quoted(architecture),
             messages::quoted(*worker.machine_type)

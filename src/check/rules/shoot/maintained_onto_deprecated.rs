@@ -24,12 +24,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
         // Not worth a warning if the current version is already deprecated.
         if update
-            .listed(update.index)
+            .find_profile_entry(update.index)
             .is_some_and(|listed| is_deprecated(listed.classification_at(view.settings.now)))
         {
             continue;
         }
-        let listed = update.listed(to.index);
+        let listed = update.find_profile_entry(to.index);
         let now = view.settings.now;
         let end = listed.and_then(|listed| messages::maintenance::next_expiration(listed, now));
         let until = end.map_or_else(String::new, |date| {
@@ -40,7 +40,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             "the next maintenance window updates {} from {} to {}{forced_suffix}, which is \
              deprecated{until}. Reason for the update: {}{}",
             update.describe_component(),
-            update.version(),
+            update.describe_version(),
             messages::quoted(to.to),
             update.describe_cause(cause),
             if to.how == UpdateMethod::Capped {

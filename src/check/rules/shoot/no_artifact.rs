@@ -34,7 +34,7 @@ pub(crate) fn report(
     } else {
         format!("{problem}. The API server admits the Shoot, but machine creation fails")
     };
-    let mut report = view.report(message).help(help(reason));
+    let mut report = view.report(message).help(suggest_remedy(reason));
     if !rejected {
         report = report.severity(Severity::Warning).origin(Origin::Selection);
     }
@@ -55,7 +55,7 @@ pub(crate) fn report(
     Some(report)
 }
 
-fn help(reason: &NoArtifact) -> &'static str {
+fn suggest_remedy(reason: &NoArtifact) -> &'static str {
     match reason {
         NoArtifact::UnknownMachineType => {
             "choose a machine type that the profile has; `cpcap match` lists them"

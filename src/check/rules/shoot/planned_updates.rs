@@ -109,7 +109,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// `` `1592.1.0` of image `gardenlinux` ``, `` Kubernetes `1.33.1` ``
-    pub(crate) fn version(&self) -> String {
+    pub(crate) fn describe_version(&self) -> String {
         match self.image {
             Some(image) => format!(
                 "version {} of image {}",
@@ -125,7 +125,10 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Looks up a version in the profile by index.
-    pub(crate) fn listed(&self, index: Option<usize>) -> Option<&'a ExpirableVersion<'a>> {
+    pub(crate) fn find_profile_entry(
+        &self,
+        index: Option<usize>,
+    ) -> Option<&'a ExpirableVersion<'a>> {
         let matcher = self.view.maintenance?.matcher();
         match self.image {
             Some(_) => matcher
@@ -149,17 +152,22 @@ impl<'a> PendingUpdate<'_, 'a> {
     /// Explains why the version is updated, as a clause.
     pub(crate) fn describe_cause(&self, cause: &UpdateCause<'_>) -> String {
         let since = self
-            .listed(self.index)
+            .find_profile_entry(self.index)
             .and_then(|listed| maintenance::last_transition(listed, self.view.settings.now));
-        maintenance::describe_cause(cause, since, &self.view.profile_name(), &self.in_pool())
+        maintenance::describe_cause(
+            cause,
+            since,
+            &self.view.profile_name(),
+            &self.pool_context(),
+        )
     }
 
     /// Explains why a filter excludes a version, as a predicate whose subject is the version.
-    pub(crate) fn filtered(&self, filter: &ImageFilter<'_>) -> String {
-        self.in_pool().describe_filter(filter)
+    pub(crate) fn describe_filter(&self, filter: &ImageFilter<'_>) -> String {
+        self.pool_context().describe_filter(filter)
     }
 
-    fn in_pool(&self) -> PoolContext<'_, 'a> {
+    fn pool_context(&self) -> PoolContext<'_, 'a> {
         PoolContext {
             pool: self.pool(),
             kubernetes: self.planned.cluster.kubernetes,
@@ -168,7 +176,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Lists the image's other versions, grouped by the reason for their exclusion.
-    pub(crate) fn candidates(&self) -> Vec<String> {
+    pub(crate) fn describe_excluded_versions(&self) -> Vec<String> {
         let (Some(prepared), Some(pool)) = (self.view.maintenance, self.pool()) else {
             return Vec::new();
         };
@@ -188,9 +196,9 @@ impl<'a> PendingUpdate<'_, 'a> {
         let kept_back = others
             .filter(|(index, _)| Some(*index) != self.index)
             .filter_map(|(index, removed)| {
-                let reason = self
-                    .in_pool()
-                    .describe_exclusion(&removed?, false, step.strategy);
+                let reason =
+                    self.pool_context()
+                        .describe_exclusion(&removed?, false, step.strategy);
                 Some((
                     reason,
                     prepared.matcher().versions()[index].version.version().value,

@@ -21,5 +21,5 @@ pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
         .report(message)
         .help("remove one of the two")
         .also(first, "first listed here");
-    edit::without_repetition(report, view.item, &view.error.path, view.error.span)
+    edit::add_duplicate_removal(report, view.item, &view.error.path, view.error.span)
 }

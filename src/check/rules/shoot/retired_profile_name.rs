@@ -27,14 +27,14 @@ pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
         view.written.kubernetes_version.span,
         "the Kubernetes version",
     );
-    match rewritten(view) {
+    match convert_to_reference(view) {
         Some(edits) => report.safe_fix("convert to `cloudProfile`", edits),
         None => report,
     }
 }
 
 /// Builds the edits that convert the field to `cloudProfile`, unless that is already set.
-fn rewritten(view: &ShootView<'_>) -> Option<Vec<Edit>> {
+fn convert_to_reference(view: &ShootView<'_>) -> Option<Vec<Edit>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let spec = tree.get(view.item.object.node, "spec")?.value;
     let entry = tree

@@ -61,7 +61,7 @@ pub(crate) fn report(
     let report = match written.filter(|_| !has_image) {
         Some(written) => {
             let intended = messages::unique_closest_match(image, names());
-            edit::write_instead(report, view.item.text, written.name, intended)
+            edit::add_name_fix(report, view.item.text, written.name, intended)
         }
         None => report,
     };

@@ -11,7 +11,7 @@ rule!(
 );
 
 /// Maximum number of alternative machine types listed.
-const SHOWN: usize = 5;
+const MAX_LISTED: usize = 5;
 
 pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<FindingBuilder> {
     let machine_types = &view.catalog()?.profile().machine_types;
@@ -35,7 +35,7 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
     } else {
         format!(
             "{near}machine types available for the pool's architecture and zones: {}",
-            messages::quoted_short_list(compatible.iter().copied(), SHOWN)
+            messages::quoted_short_list(compatible.iter().copied(), MAX_LISTED)
         )
     };
     Some(view.suggest_value(view.report(message).help(help), intended))

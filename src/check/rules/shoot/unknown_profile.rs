@@ -96,7 +96,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     let names = || view.referred.names(by_kind, namespace);
     let near = messages::closest_match(*reference.name, names());
-    let report = edit::write_instead(
+    let report = edit::add_name_fix(
         report.help(format!("{}{pass}", messages::did_you_mean(near))),
         view.item.text,
         reference.name,

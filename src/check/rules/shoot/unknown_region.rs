@@ -1,4 +1,4 @@
-use crate::base::model::spelling::is_place_slip;
+use crate::base::model::spelling::is_location_typo;
 use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, messages};
 
@@ -25,7 +25,7 @@ pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let typos = names
         .iter()
         .copied()
-        .filter(|name| is_place_slip(view.value(), name));
+        .filter(|name| is_location_typo(view.value(), name));
     view.suggest_closest(report, typos)
 }
 

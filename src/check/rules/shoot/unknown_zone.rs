@@ -1,4 +1,4 @@
-use crate::base::model::spelling::is_place_slip;
+use crate::base::model::spelling::is_location_typo;
 use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, messages};
 
@@ -22,7 +22,7 @@ pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -
         zones
             .iter()
             .copied()
-            .filter(|zone| is_place_slip(view.value(), zone) && !has(zone)),
+            .filter(|zone| is_location_typo(view.value(), zone) && !has(zone)),
     );
     let (message, help) = if !known_region {
         (

@@ -285,7 +285,7 @@ impl<'a> ErrorView<'a> {
         value: Option<&str>,
     ) -> FindingBuilder {
         let old = Spanned::new(self.error.value, self.error.span);
-        edit::write_instead(report, self.item.text, old, value)
+        edit::add_name_fix(report, self.item.text, old, value)
     }
 }
 

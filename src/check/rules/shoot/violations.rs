@@ -100,7 +100,7 @@ pub(crate) fn report_violation(
             violation.value.as_deref().unwrap_or_default(),
             violation.span,
         );
-        report = edit::write_instead(report, item.text, written, Some(value));
+        report = edit::add_name_fix(report, item.text, written, Some(value));
     } else if let Some((title, edits)) = edit_field(violation, item) {
         // A suggested spelling is a guess, and most removals change how the cluster behaves.
         let needs_review = violation.remedy == Some(Remedy::Remove)

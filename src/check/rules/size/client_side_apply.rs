@@ -25,7 +25,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if let Some(size) = excessive_size(view.item)
         && stored_size(view).is_none_or(|(size, _)| size <= LIMIT)
     {
-        reporter.report(describe(view.item, size).help(
+        reporter.report(report_annotations_size(view.item, size).help(
             "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`. \
              These commands keep no copy, and the object itself is small enough for etcd",
         ));
@@ -33,9 +33,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Rejects a manifest that is applied client-side, if it is too large for that.
-pub(crate) fn reject(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     if let Some(size) = excessive_size(manifest) {
-        let report = describe(manifest, size)
+        let report = report_annotations_size(manifest, size)
             .severity(Severity::Error)
             .help("use `kubectl apply --server-side`, and set `apply-mode: server` in .cpcap.yaml");
         RULE.reporter_of(manifest, out).report(report);
@@ -51,7 +51,7 @@ pub(crate) fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
     Some(annotations_size(item)).filter(|size| *size > ANNOTATIONS_LIMIT)
 }
 
-fn describe(item: &DecodedObject<'_>, size: u64) -> FindingBuilder {
+fn report_annotations_size(item: &DecodedObject<'_>, size: u64) -> FindingBuilder {
     let message = format!(
         "client-side `kubectl apply` fails because it keeps a copy of the object in an \
          annotation. The annotations would total {}, which exceeds their limit of {}",

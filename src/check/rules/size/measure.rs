@@ -81,7 +81,7 @@ struct MeasuredPart {
     name: &'static str,
     field: &'static str,
     size: u64,
-    at: Span,
+    span: Span,
 }
 
 /// Returns the non-empty parts of an object, largest first.
@@ -94,7 +94,7 @@ fn measure_parts(item: &DecodedObject<'_>) -> Vec<MeasuredPart> {
         name,
         field,
         size,
-        at: cursor.at(),
+        span: cursor.at(),
     };
     let whole = |name, field, key| part(name, field, size_of(spec.field(key)), spec.field(key));
     let mut parts = vec![
@@ -136,7 +136,7 @@ pub(super) fn report_size(
     }
     let (span, field) = parts
         .first()
-        .map_or((item.cursor().at(), ""), |part| (part.at, part.field));
+        .map_or((item.cursor().at(), ""), |part| (part.span, part.field));
     FindingBuilder::new(span, field, message).value(size)
 }
 

@@ -52,7 +52,7 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
             match comment && are_all_unused {
                 true => report
                     .help("remove the comment")
-                    .safe_fix("remove the comment", vec![removal(view)]),
+                    .safe_fix("remove the comment", vec![remove_comment(view)]),
                 false => report.help(format!("remove `{name}` from the list")),
             }
         };
@@ -62,7 +62,7 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Builds the edit that removes the comment with its leading whitespace, or its whole line if it is
 /// alone.
-fn removal(view: &SuppressionView<'_>) -> Edit {
+fn remove_comment(view: &SuppressionView<'_>) -> Edit {
     let (source, span) = (view.source, view.silence.place.span);
     let line = source.line_index(span.start);
     let line_start = source.line_span(line).start as usize;

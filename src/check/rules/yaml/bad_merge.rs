@@ -1,4 +1,4 @@
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
@@ -13,7 +13,7 @@ rule!(
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     // spiff templates contain many of these, so report only the first.
     let mut spiff = false;
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         if view
             .text
             .get(problem.span.range())

@@ -1,7 +1,7 @@
 use crate::base::source::Span;
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
-use crate::edit::layout::newline;
+use crate::edit::layout::detect_newline;
 
 rule!(
     "yaml/bad-separator",
@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let line = view.text.get(problem.span.range()).unwrap_or_default();
         let rest = line.trim_start_matches('-');
         let mut report = FindingBuilder::new(
@@ -31,7 +31,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 edit::replace_span(problem.span, "---"),
             );
         } else if content > dashes && line.starts_with("--- ") {
-            let edits = edit::replace_span(Span::new(dashes, content), newline(view.text));
+            let edits = edit::replace_span(Span::new(dashes, content), detect_newline(view.text));
             report = report.safe_fix("move the content to its own line", edits);
         }
         reporter.report(report);

@@ -1,5 +1,5 @@
 use crate::base::yaml::ProblemKind;
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
@@ -12,7 +12,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ProblemKind::Tag(name) = &problem.kind else {
             continue;
         };

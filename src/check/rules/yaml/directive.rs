@@ -1,5 +1,5 @@
 use crate::base::source::Span;
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
@@ -12,7 +12,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let line = view.text.get(problem.span.range()).unwrap_or_default();
         let word = line.split_whitespace().next().unwrap_or("%");
         let mut report = FindingBuilder::new(

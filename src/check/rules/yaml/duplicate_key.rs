@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use crate::analysis::landscape::separators;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
@@ -22,7 +22,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .flat_map(|manifest| &manifest.repeats)
         .copied()
         .collect();
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ProblemKind::DuplicateKey { key, random } = &problem.kind else {
             continue;
         };

@@ -2,7 +2,7 @@ use crate::analysis::landscape::separators;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
-use crate::edit::layout::newline;
+use crate::edit::layout::detect_newline;
 
 rule!(
     "yaml/missing-separator",
@@ -21,7 +21,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let Some((first, rest)) = starts.split_first() else {
         return;
     };
-    let separator = format!("---{}", newline(view.text));
+    let separator = format!("---{}", detect_newline(view.text));
     let edits = starts
         .iter()
         .map(|manifest| Edit {

@@ -56,7 +56,7 @@ pub static RULES: &[&Rule] = &[
 
 /// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled
 /// separately.
-fn rule_of(kind: &ProblemKind) -> &'static Rule {
+fn rule_for(kind: &ProblemKind) -> &'static Rule {
     match kind {
         ProblemKind::Encoding(_) => &not_utf8::RULE,
         ProblemKind::Syntax(_) | ProblemKind::GaveUp | ProblemKind::JsonSyntax(_) => {
@@ -81,7 +81,7 @@ fn rule_of(kind: &ProblemKind) -> &'static Rule {
 }
 
 /// Returns the document's problems that belong to `rule`, or none for an unrendered template.
-fn problems<'a>(
+fn select_problems<'a>(
     view: &'a DocumentView<'_>,
     rule: &'static Rule,
 ) -> impl Iterator<Item = &'a SyntaxProblem> {
@@ -92,5 +92,5 @@ fn problems<'a>(
     };
     problems
         .iter()
-        .filter(move |problem| rule_of(&problem.kind).name == rule.name)
+        .filter(move |problem| rule_for(&problem.kind).name == rule.name)
 }

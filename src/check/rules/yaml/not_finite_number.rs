@@ -1,4 +1,4 @@
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
@@ -11,7 +11,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let raw = view.text.get(problem.span.range()).unwrap_or_default();
         let message = format!(
             "`{raw}` is a number that JSON cannot express, so kubectl cannot send the document"

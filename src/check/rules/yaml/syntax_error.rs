@@ -1,7 +1,7 @@
 use crate::base::source::Span;
 use crate::base::yaml::{ProblemKind, YamlDocument};
 use crate::check::rules::yaml::parser_messages::{self, SyntaxExplanation};
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::yaml::unclosed::{self, UnclosedDelimiter};
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
@@ -18,16 +18,18 @@ rule!(
 const GAVE_UP: &str = "too much of this document uses YAML that only kubectl's reader accepts";
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let offset = problem.span.start as usize;
-        let (before, line) = around(view.text, offset);
+        let (before, line) = split_at_offset(view.text, offset);
         let rest = &view.text[before.len()..];
         let report = match &problem.kind {
             ProblemKind::Syntax(reason) => {
                 let (clause, help) = parser_messages::explain_yaml_error(reason, before, line);
-                let tab = tab(view, reason, problem.span);
+                let tab = find_stopping_tab(view, reason, problem.span);
                 // Report the other tabs as the same error, even those that other parsers accept.
-                for other in tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other)) {
+                for other in
+                    find_rejected_tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other))
+                {
                     let message = format!("{clause} here, too: kubectl rejects the document");
                     reporter.report(FindingBuilder::new(other, "", message).help(help));
                 }
@@ -109,9 +111,9 @@ fn locate_error(
     error_span: Span,
 ) -> (Span, SyntaxExplanation) {
     let offset = error_span.start as usize;
-    let (before, line) = around(view.text, offset);
+    let (before, line) = split_at_offset(view.text, offset);
     let reason = parser_messages::explain_yaml_error(parser_message, before, line);
-    if let Some(tab) = tab(view, parser_message, error_span) {
+    if let Some(tab) = find_stopping_tab(view, parser_message, error_span) {
         return (tab, reason);
     }
     parser_messages::find_obvious_cause(view.text, offset)
@@ -119,7 +121,7 @@ fn locate_error(
 }
 
 /// Returns the text before an offset, and the rest of its line.
-fn around(text: &str, offset: usize) -> (&str, &str) {
+fn split_at_offset(text: &str, offset: usize) -> (&str, &str) {
     let (before, rest) = text.split_at_checked(offset).unwrap_or((text, ""));
     (before, rest.lines().next().unwrap_or_default())
 }
@@ -134,7 +136,7 @@ pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(
     };
     document.problems.iter().find_map(|problem| {
         let offset = problem.span.start as usize;
-        let (before, line) = around(text, offset);
+        let (before, line) = split_at_offset(text, offset);
         let word = widen_to_word(problem.span, before, line);
         Some(match &problem.kind {
             ProblemKind::Syntax(reason) => match unclosed::find_in_yaml(reason, text, offset) {
@@ -159,12 +161,16 @@ pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(
 }
 
 /// The tab that stopped the parser, if any. `yaml/unportable-syntax` then skips all tabs.
-pub(super) fn tab(view: &DocumentView<'_>, reason: &str, error_span: Span) -> Option<Span> {
-    tabs(view).find(|tab| reason.contains("tab") && tab.end >= error_span.start)
+pub(super) fn find_stopping_tab(
+    view: &DocumentView<'_>,
+    reason: &str,
+    error_span: Span,
+) -> Option<Span> {
+    find_rejected_tabs(view).find(|tab| reason.contains("tab") && tab.end >= error_span.start)
 }
 
 /// The tabs that kubectl rejects.
-fn tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
+fn find_rejected_tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
     let problems = view.document.problems.iter().filter(|problem| {
         matches!(problem.kind, ProblemKind::Unportable(_))
             && view.text.get(problem.span.range()) == Some("\t")

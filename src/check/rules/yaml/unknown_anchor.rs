@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::model::spelling::{near, unique_closest_match};
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
-use crate::check::rules::yaml::problems;
+use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
@@ -29,7 +29,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .filter_map(|id| view.document.tree.anchor(id))
         .map(|anchor| (anchor.name.as_str(), anchor.span))
         .collect();
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ProblemKind::UnknownAnchor(name) = &problem.kind else {
             continue;
         };

@@ -1,6 +1,6 @@
 use crate::base::yaml::ProblemKind;
-use crate::check::rules::yaml::problems;
-use crate::check::rules::yaml::syntax_error::tab;
+use crate::check::rules::yaml::select_problems;
+use crate::check::rules::yaml::syntax_error::find_stopping_tab;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
@@ -15,10 +15,10 @@ rule!(
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let mut all_problems = view.document.problems.iter();
     let stops_at_tab = all_problems.any(|problem| match &problem.kind {
-        ProblemKind::Syntax(reason) => tab(view, reason, problem.span).is_some(),
+        ProblemKind::Syntax(reason) => find_stopping_tab(view, reason, problem.span).is_some(),
         _ => false,
     });
-    for problem in problems(view, &RULE) {
+    for problem in select_problems(view, &RULE) {
         let ProblemKind::Unportable(construct) = problem.kind else {
             continue;
         };

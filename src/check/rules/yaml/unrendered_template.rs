@@ -45,14 +45,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "this is {engine}, which is not YAML until you render it: cpcap did not check this \
              document{}",
-            more(template.more, "document")
+            describe_other_markers(template.more, "document")
         );
         (Severity::Error, message)
     } else {
         let message = format!(
             "this is {engine} that was not rendered, so kubectl would send the marker as literal \
              text. cpcap did not check this value{}",
-            more(template.more, "line")
+            describe_other_markers(template.more, "line")
         );
         (Severity::Warning, message)
     };
@@ -68,7 +68,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Counts the remaining markers, since each file gets only one finding.
-fn more(number: usize, noun: &str) -> String {
+fn describe_other_markers(number: usize, noun: &str) -> String {
     match number {
         0 => String::new(),
         number => format!(

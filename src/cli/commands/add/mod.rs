@@ -18,7 +18,7 @@ use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
     add_version,
 };
-use crate::ops::editing::{EditTarget, edit_targets};
+use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
 use crate::output::views::diff::EditEffects;
@@ -26,7 +26,7 @@ use crate::output::views::diff::EditEffects;
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 
 pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
-    let (entry, paths) = entry(args, &io.cwd)?;
+    let (entry, paths) = parse_entry(args, &io.cwd)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
         now: args.clock.now,
@@ -40,11 +40,11 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: args.all_profiles,
     };
     command.run(&request, io, |loaded, edits, io| {
-        execute(args, entry, loaded, edits, io)
+        add_to_landscape(args, entry, loaded, edits, io)
     })
 }
 
-fn execute(
+fn add_to_landscape(
     args: &AddArgs,
     entry: EntryKey<'_>,
     loaded: &LoadedInputs<'_>,
@@ -95,7 +95,7 @@ fn execute(
             options,
             &loaded.settings,
             |addition, related, assessment| {
-                let changes = EditEffects::assessed(assessment, addition.sources);
+                let changes = EditEffects::from_assessment(assessment, addition.sources);
                 let report = AddReport::new(addition, &changes).with_related(&related, assessment);
                 print_notes(&related.artifact_notes, io);
                 let document = || report.document(addition, &related, &changes);
@@ -104,7 +104,7 @@ fn execute(
                         io.render(document(), args.display.quiet, args.display.color)
                     }
                     AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
-                    AddFormat::Json => json::text(&report)?,
+                    AddFormat::Json => json::to_pretty_string(&report)?,
                 });
                 record_edit(args, (addition, &related), &report, edits);
                 CliResult::Ok(report.refused)
@@ -143,7 +143,7 @@ fn select_targets(
     if !args.all_profiles {
         return Ok(vec![None]);
     }
-    let mut targets = edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
+    let mut targets = list_edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
         loaded.selection.includes(item)
     });
     targets.retain(|target| target.is_incomplete || !target.entries.is_empty());
@@ -181,7 +181,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
             "--artifacts only applies to `cpcap add image`",
         ));
     }
-    let name = inputs::name(path);
+    let name = inputs::format_path(path);
     let bytes = inputs::read_path(&io.cwd.join(path), args.inputs.input.max_file_size)
         .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
     let mut sources = Sources::default();
@@ -195,7 +195,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
 }
 
 /// Parses the positional arguments into a version and paths.
-fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
+fn parse_entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let kind = match args.what {
         AddWhat::Kubernetes => EntryKind::KubernetesVersion,
         AddWhat::Image => EntryKind::ImageVersion,

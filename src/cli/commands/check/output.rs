@@ -106,14 +106,14 @@ fn format_report(
             return Ok(text.into_bytes());
         }
         CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
-        CheckFormat::Json => return Ok(json::text(&report.json(sources))?.into_bytes()),
+        CheckFormat::Json => return Ok(json::to_pretty_string(&report.json(sources))?.into_bytes()),
         CheckFormat::Html => {
             let compared = ComparisonInfo {
-                sides: ComparedInputs::Git(report.base.clone(), Vec::new()),
+                inputs: ComparedInputs::Git(report.base.clone(), Vec::new()),
                 now,
-                is_named: args.clock.now.is_some(),
+                is_time_explicit: args.clock.now.is_some(),
             };
-            return Ok(pages::diff(
+            return Ok(pages::render_diff_page(
                 &report.change_report(),
                 &compared,
                 Vec::new(),

@@ -7,7 +7,7 @@ use clap::Command;
 use clap_complete::engine;
 
 use crate::cli::Io;
-use crate::cli::commands::completions::quoting::{quote_for_bash, unquote};
+use crate::cli::commands::completions::quoting::{quote_for_bash, remove_quotes};
 
 /// A completion request whose words have been rejoined.
 #[derive(Debug, Default)]
@@ -47,12 +47,12 @@ impl BashRequest {
 
     /// Returns the quoted candidates, separated as the script expects.
     pub(crate) fn complete(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
-        let (_, open_quote) = unquote(&(io.env)("_CPCAP_LINE").unwrap_or_default());
+        let (_, open_quote) = remove_quotes(&(io.env)("_CPCAP_LINE").unwrap_or_default());
         let words = self
             .words
             .iter()
-            .map(|word| OsString::from(unquote(&word.to_string_lossy()).0));
-        let (prefix, _) = unquote(&self.prefix);
+            .map(|word| OsString::from(remove_quotes(&word.to_string_lossy()).0));
+        let (prefix, _) = remove_quotes(&self.prefix);
         let quoted: Vec<String> =
             engine::complete(command, words.collect(), self.cursor, Some(&io.cwd))?
                 .iter()

@@ -25,7 +25,12 @@ use crate::ops::assessment::DeniedKind;
 use crate::output::findings::FindingFormat;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
-pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_>) -> Command {
+pub(super) fn attach_candidates(
+    cli: Command,
+    words: &[OsString],
+    cursor: usize,
+    io: &Io<'_>,
+) -> Command {
     let line = Arc::new(CommandLine::parse(&cli, words, cursor, io));
     let from_line = |complete: fn(&CommandLine) -> Vec<CompletionCandidate>| {
         let line = Arc::clone(&line);
@@ -87,7 +92,7 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
     cli
 }
 
-fn candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
+fn build_candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
     CompletionCandidate::new(name)
         .help((!help.is_empty()).then(|| StyledStr::from(help.to_owned())))
 }
@@ -95,8 +100,8 @@ fn candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
 /// Completes the argument of `explain`.
 fn complete_topics() -> Vec<CompletionCandidate> {
     let mut topics = complete_selectors();
-    topics.push(candidate("risks", "All risks"));
-    topics.extend((RiskKind::ALL.iter()).map(|kind| candidate(kind.code(), kind.summary())));
+    topics.push(build_candidate("risks", "All risks"));
+    topics.extend((RiskKind::ALL.iter()).map(|kind| build_candidate(kind.code(), kind.summary())));
     topics
 }
 
@@ -105,9 +110,9 @@ fn complete_selectors() -> Vec<CompletionCandidate> {
     groups.dedup();
     let groups = groups
         .into_iter()
-        .map(|group| candidate(group, "All rules in this group"));
+        .map(|group| build_candidate(group, "All rules in this group"));
     groups
-        .chain(rules::all().map(|rule| candidate(rule.name, rule.summary)))
+        .chain(rules::all().map(|rule| build_candidate(rule.name, rule.summary)))
         .collect()
 }
 
@@ -134,7 +139,7 @@ fn fixed_candidates(words: Vec<(String, String)>) -> ArgValueCandidates {
     ArgValueCandidates::new(move || {
         words
             .iter()
-            .map(|(word, help)| candidate(word.as_str(), help))
+            .map(|(word, help)| build_candidate(word.as_str(), help))
             .collect()
     })
 }
@@ -145,7 +150,7 @@ fn complete_severities(current: &OsStr) -> Vec<CompletionCandidate> {
     let candidates: Vec<CompletionCandidate> = match current.split_once('=') {
         Some((rule, _)) => Severity::ALL
             .iter()
-            .map(|level| candidate(format!("{rule}={level}"), ""))
+            .map(|level| build_candidate(format!("{rule}={level}"), ""))
             .collect(),
         None => {
             let append_equals = |rule: CompletionCandidate| {
@@ -170,7 +175,7 @@ fn revision_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandidat
         filter_by_prefix(
             ref_names(&cwd)
                 .into_iter()
-                .map(|name| candidate(format!("{base}{name}"), ""))
+                .map(|name| build_candidate(format!("{base}{name}"), ""))
                 .collect(),
             &current,
         )
@@ -210,12 +215,12 @@ fn filter_by_prefix(
 }
 
 fn complete_providers() -> Vec<CompletionCandidate> {
-    let off = candidate("off", "Skip provider validation");
+    let off = build_candidate("off", "Skip provider validation");
     std::iter::once(off)
         .chain(
             provider::ALL
                 .iter()
-                .map(|provider| candidate(provider.name, "")),
+                .map(|provider| build_candidate(provider.name, "")),
         )
         .collect()
 }
@@ -228,12 +233,14 @@ fn complete_gardener_versions() -> Vec<CompletionCandidate> {
         .unwrap_or(NEWEST_MINOR);
     (oldest..=NEWEST_MINOR)
         .rev()
-        .map(|minor| candidate(format!("1.{minor}"), ""))
+        .map(|minor| build_candidate(format!("1.{minor}"), ""))
         .collect()
 }
 
 fn complete_feature_gates() -> Vec<CompletionCandidate> {
     crate::base::config::gate_names()
-        .flat_map(|gate| ["true", "false"].map(|value| candidate(format!("{gate}={value}"), "")))
+        .flat_map(|gate| {
+            ["true", "false"].map(|value| build_candidate(format!("{gate}={value}"), ""))
+        })
         .collect()
 }

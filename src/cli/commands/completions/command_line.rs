@@ -7,7 +7,7 @@ use clap::{Arg, Command};
 
 use crate::base::model::time::Time;
 use crate::cli::Io;
-use crate::cli::commands::completions::quoting::unquote;
+use crate::cli::commands::completions::quoting::remove_quotes;
 
 /// A command line that is being completed.
 pub(super) struct CommandLine {
@@ -28,7 +28,7 @@ impl CommandLine {
         // Some shells pass words as typed, others remove the quotes.
         let text = |word: &OsString| match word.to_string_lossy() {
             path if io.cwd.join(word).exists() => path.into_owned(),
-            typed => unquote(&typed).0,
+            typed => remove_quotes(&typed).0,
         };
         let mut line = Self {
             positionals: Vec::new(),

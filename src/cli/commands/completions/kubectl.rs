@@ -32,7 +32,7 @@ pub(super) fn parse_request(args: &[OsString]) -> Option<Vec<OsString>> {
 }
 
 /// Returns the reply with the candidates for the last word.
-pub(super) fn complete(
+pub(super) fn complete_last_word(
     command: &mut Command,
     words: Vec<OsString>,
     io: &Io<'_>,

@@ -83,8 +83,8 @@ pub(in crate::cli) fn handle_completion_request(
     io: &mut Io<'_>,
 ) -> Option<CliResult> {
     if let Some(words) = kubectl::parse_request(args) {
-        let mut command = candidates::attach(cli(), &words, words.len() - 1, io);
-        let reply = kubectl::complete(&mut command, words, io);
+        let mut command = candidates::attach_candidates(cli(), &words, words.len() - 1, io);
+        let reply = kubectl::complete_last_word(&mut command, words, io);
         let written = reply.and_then(|reply| io.stdout.write_all(reply.as_bytes()));
         return Some(written.map(|()| Exit::Success).map_err(Into::into));
     }
@@ -116,10 +116,13 @@ fn complete_for_shell(
     let cursor = cursor.unwrap_or(words.len() - 1);
     let reply = if name == "bash" {
         let request = bash::BashRequest::new(words, cursor);
-        let mut command = candidates::attach(cli, &request.words, request.cursor, io);
+        let mut command = candidates::attach_candidates(cli, &request.words, request.cursor, io);
         request.complete(&mut command, io)?.into_bytes()
     } else {
-        let (mut command, mut reply) = (candidates::attach(cli, &words, cursor, io), Vec::new());
+        let (mut command, mut reply) = (
+            candidates::attach_candidates(cli, &words, cursor, io),
+            Vec::new(),
+        );
         shell.write_complete(&mut command, words, Some(&io.cwd), &mut reply)?;
         // Zsh, fish and Elvish quote candidates themselves.
         if shell.name() == "powershell" {

@@ -33,7 +33,7 @@ enum ProfileList {
 }
 
 impl ProfileList {
-    fn versions_of<'a>(images: impl IntoIterator<Item = &'a str>) -> Self {
+    fn for_images<'a>(images: impl IntoIterator<Item = &'a str>) -> Self {
         let names = images
             .into_iter()
             .filter_map(|image| image.split(':').next());
@@ -103,7 +103,7 @@ pub(super) fn complete_image_versions(line: &CommandLine) -> Vec<CompletionCandi
         .values("image")
         .into_iter()
         .flat_map(|list| list.split(','));
-    load_candidates(line, &line.positionals, &ProfileList::versions_of(images))
+    load_candidates(line, &line.positionals, &ProfileList::for_images(images))
 }
 
 /// Completes the positional arguments of `add` and `retire`: the entry, then paths.
@@ -113,7 +113,7 @@ pub(super) fn complete_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
         ["kubernetes"] => ProfileList::KubernetesVersions,
         ["machine-type"] => ProfileList::MachineTypes,
         ["image"] => return complete_image_reference(line, &[]),
-        ["image", image] if !image.contains(':') => ProfileList::versions_of([image]),
+        ["image", image] if !image.contains(':') => ProfileList::for_images([image]),
         _ => {
             return PathCompleter::any()
                 .current_dir(&line.cwd)
@@ -127,7 +127,7 @@ pub(super) fn complete_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
 pub(super) fn complete_existing_versions(line: &CommandLine) -> Vec<CompletionCandidate> {
     let list = match line.positionals.first().map(String::as_str) {
         Some("kubernetes") => ProfileList::KubernetesVersions,
-        Some("image") => ProfileList::versions_of(line.positionals.get(1).map(String::as_str)),
+        Some("image") => ProfileList::for_images(line.positionals.get(1).map(String::as_str)),
         _ => return Vec::new(),
     };
     load_candidates(line, line.positionals.get(2..).unwrap_or_default(), &list)
@@ -142,7 +142,7 @@ fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<Complet
     else {
         return load_candidates(line, paths, &ProfileList::Images);
     };
-    let versions = load_candidates(line, paths, &ProfileList::versions_of([image]));
+    let versions = load_candidates(line, paths, &ProfileList::for_images([image]));
     versions
         .into_iter()
         .map(|version| version.add_prefix(format!("{image}:")))

@@ -56,7 +56,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     effective.add_overrides();
     effective.add_landscapes_and_policy();
     match format {
-        ConfigFormat::Yaml => print(&effective, quiet, io),
+        ConfigFormat::Yaml => print_settings(&effective, quiet, io),
         ConfigFormat::Json => {
             let file = effective.config.map(LoadedConfig::name);
             io.print_json(&view::json(file, &effective.map, &effective.origins))?;
@@ -65,7 +65,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     }
 }
 
-fn print(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> CliResult {
+fn print_settings(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> CliResult {
     let settings = yaml::write(&Json::Object(effective.map.clone()))?;
     if quiet {
         io.stdout.write_all(settings.as_bytes())?;
@@ -94,7 +94,7 @@ fn print(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> Cli
     Ok(Exit::Success)
 }
 
-fn key(name: &str) -> AnnotationStep {
+fn key_step(name: &str) -> AnnotationStep {
     AnnotationStep::Key(name.to_owned())
 }
 
@@ -140,7 +140,11 @@ impl EffectiveSettings<'_> {
                 })
                 .map(|setting| setting.span);
             self.map["feature-gates"][gate.name] = json!(gates.is_on(gate.name));
-            self.record_origin(vec![key("feature-gates"), key(gate.name)], flag, setting);
+            self.record_origin(
+                vec![key_step("feature-gates"), key_step(gate.name)],
+                flag,
+                setting,
+            );
         }
         // The gates that affect only single Shoot fields are listed if they are set.
         let configured = file
@@ -158,7 +162,7 @@ impl EffectiveSettings<'_> {
                 chosen.clone().rfind(|(gate, ..)| gate.0 == name)
             {
                 self.map["feature-gates"][name] = json!(enabled);
-                self.record_origin(vec![key("feature-gates"), key(name)], flag, span);
+                self.record_origin(vec![key_step("feature-gates"), key_step(name)], flag, span);
             }
         }
         let flag = args.provider.rules().map(|_| "--provider-rules");
@@ -227,7 +231,7 @@ impl EffectiveSettings<'_> {
                 "{}:{line}:{column}",
                 sanitize::escape_line(self.config.map_or(NAME, LoadedConfig::name))
             ),
-            Origin::Default if path.first() == Some(&key("feature-gates")) => {
+            Origin::Default if path.first() == Some(&key_step("feature-gates")) => {
                 format!("default in Gardener 1.{}", self.minor)
             }
             Origin::Default => "default".to_owned(),
@@ -236,7 +240,7 @@ impl EffectiveSettings<'_> {
 
     fn add_value(&mut self, name: &str, value: Json, flag: Option<&str>, span: Option<Span>) {
         self.map.insert(name.to_owned(), value);
-        self.record_origin(vec![key(name)], flag, span);
+        self.record_origin(vec![key_step(name)], flag, span);
     }
 
     /// Adds `stored`, `landscapes` and `check` as they are written.
@@ -281,7 +285,11 @@ impl EffectiveSettings<'_> {
             .map(|text| (text, Some(flag.as_str()), None));
         let mut list = Vec::new();
         for (index, (text, flag, span)) in from_file.chain(from_flags).enumerate() {
-            self.record_origin(vec![key(name), AnnotationStep::Item(index)], flag, span);
+            self.record_origin(
+                vec![key_step(name), AnnotationStep::Item(index)],
+                flag,
+                span,
+            );
             list.push(json!(text));
         }
         self.map.insert(name.to_owned(), list.into());
@@ -315,17 +323,21 @@ impl EffectiveSettings<'_> {
         {
             map.insert(setting.value.0.clone(), json!(setting.value.1.as_str()));
             self.record_origin(
-                vec![key("severity"), key(&setting.value.0)],
+                vec![key_step("severity"), key_step(&setting.value.0)],
                 None,
                 Some(setting.span),
             );
         }
         for (rule, severity) in from_flags {
             map.insert(rule.clone(), json!(severity.as_str()));
-            self.record_origin(vec![key("severity"), key(rule)], Some("--severity"), None);
+            self.record_origin(
+                vec![key_step("severity"), key_step(rule)],
+                Some("--severity"),
+                None,
+            );
         }
         if map.is_empty() {
-            self.record_origin(vec![key("severity")], None, None);
+            self.record_origin(vec![key_step("severity")], None, None);
         }
         self.map.insert("severity".to_owned(), Json::Object(map));
     }
@@ -365,7 +377,7 @@ impl EffectiveSettings<'_> {
             }
             if let Some(first) = path_override.paths.first() {
                 self.record_origin(
-                    vec![key("overrides"), AnnotationStep::Item(index)],
+                    vec![key_step("overrides"), AnnotationStep::Item(index)],
                     None,
                     Some(first.span),
                 );

@@ -103,12 +103,12 @@ impl DiffArgs {
         let paths = self.paths.iter().map(|path| path.display().to_string());
         let paths = paths.collect();
         ComparisonInfo {
-            sides: match &self.git {
+            inputs: match &self.git {
                 Some(range) => ComparedInputs::Git(range.clone(), paths),
                 None => ComparedInputs::Paths(paths),
             },
             now,
-            is_named: self.against_now.is_some(),
+            is_time_explicit: self.against_now.is_some(),
         }
     }
 

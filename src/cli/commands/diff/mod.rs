@@ -14,7 +14,7 @@ use crate::cli::runner::{
 };
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, memory};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{ChangeState, Revisions, compare};
+use crate::ops::diff::{ChangeState, Revisions, compare_revisions};
 use crate::ops::maintain;
 use crate::output::pages;
 use crate::output::views::diff::{ChangeReport, DiffReport};
@@ -65,15 +65,15 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
             deny_unknown: args.deny_unchecked,
             is_complete,
         };
-        compare(revisions, settings, |comparison| {
+        compare_revisions(revisions, settings, |comparison| {
             let assessment = Assessment::new(comparison, policy, exit);
-            report(args, &assessment, sources, io)
+            report_assessment(args, &assessment, sources, io)
         })
     })
 }
 
 /// Prints the result and returns the exit code.
-fn report(
+fn report_assessment(
     args: &DiffArgs,
     assessment: &Assessment<'_>,
     sources: &Sources,
@@ -85,7 +85,7 @@ fn report(
             "found no CloudProfile, NamespacedCloudProfile or Shoot in either revision",
         ));
     }
-    print(args, assessment, sources, io)?;
+    print_assessment(args, assessment, sources, io)?;
     Ok(match assessment.summary.exit_code() {
         0 => Exit::Success,
         1 => Exit::Findings,
@@ -93,7 +93,7 @@ fn report(
     })
 }
 
-fn print(
+fn print_assessment(
     args: &DiffArgs,
     assessment: &Assessment<'_>,
     sources: &Sources,
@@ -118,7 +118,7 @@ fn print(
                     .filter(|_| object.state != ChangeState::Same)?;
                 maintain::compare_calendars(calendar(old), calendar(new))
             });
-            pages::diff(
+            pages::render_diff_page(
                 &report(args.expand),
                 &args.compared(now),
                 calendars.collect(),

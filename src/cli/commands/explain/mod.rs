@@ -9,7 +9,7 @@ use crate::check::rules::suggestions::did_you_mean;
 use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
 use crate::cli::{CliError, CliResult, Exit, Io};
 use crate::output::views::risks::{risk_index, risk_page};
-use crate::output::wrap::{LongWordPolicy, wrap};
+use crate::output::wrap::{LongWordPolicy, wrap_text};
 use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
 
 use args::ExplainArgs;
@@ -76,7 +76,7 @@ fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) ->
                 let text = strip_link_targets(&text);
                 let item = text.starts_with("- ");
                 let rest = width - if item { LIST_INDENT.len() } else { 0 };
-                for (index, line) in wrap(&text, width, rest, LongWordPolicy::RunsOver)
+                for (index, line) in wrap_text(&text, width, rest, LongWordPolicy::Overflow)
                     .iter()
                     .enumerate()
                 {

@@ -43,11 +43,11 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
     runner::run_all(&request, io, |loaded, io| {
-        execute(args, &destinations, loaded, io)
+        lint_and_report(args, &destinations, loaded, io)
     })
 }
 
-fn execute(
+fn lint_and_report(
     args: &LintArgs,
     destinations: &[Destination],
     landscapes: &[LoadedInputs<'_>],
@@ -208,7 +208,7 @@ fn write_baseline(
     }
     let name = path.display().to_string();
     let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
-    baseline::save(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
+    baseline::save_baseline(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
         |error| {
             CliError::operation(disk::describe_write_error(
                 &name,

@@ -59,11 +59,11 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     args.shoots
         .run(command, &request, io, |loaded, snapshot, problems, io| {
             loaded.selection.warn_about_shared_file(io);
-            execute(args, start, loaded, snapshot, problems, io)
+            forecast_landscape(args, start, loaded, snapshot, problems, io)
         })
 }
 
-fn execute(
+fn forecast_landscape(
     args: &MaintainArgs,
     start: Time,
     loaded: &LoadedInputs<'_>,
@@ -113,7 +113,7 @@ fn execute(
                     _ => problems.report(&reason.clone().into()),
                 }
             }
-            run.profiles(forecast, io)
+            run.report_profiles(forecast, io)
         })
     } else {
         let requested = ForecastOptions {
@@ -126,7 +126,7 @@ fn execute(
             for reason in &forecast.unanswered {
                 problems.report(&reason.clone().into());
             }
-            run.shoots(forecast, io)
+            run.report_shoots(forecast, io)
         })
     }
 }
@@ -163,7 +163,7 @@ struct MaintainCommand<'r> {
 }
 
 impl MaintainCommand<'_> {
-    fn shoots(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
+    fn report_shoots(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         if forecast.shoots.is_empty() && forecast.unanswered.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
@@ -186,7 +186,7 @@ impl MaintainCommand<'_> {
         Ok(shoots::exit_code(true, fails))
     }
 
-    fn profiles(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
+    fn report_profiles(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         if forecast.profiles.is_empty() && forecast.unanswered.is_empty() {
             return Err(CliError::input(
                 "no CloudProfile or NamespacedCloudProfile found in the input",
@@ -221,7 +221,7 @@ impl MaintainCommand<'_> {
     }
 
     /// Renders the HTML report, with a calendar for each profile.
-    fn page(&self, forecast: &MaintenanceForecast<'_>) -> String {
+    fn render_page(&self, forecast: &MaintenanceForecast<'_>) -> String {
         let [requested, context] = self.landscapes;
         let mut uses = collect_in_full(requested, context, self.sources, self.now);
         uses.mark_orphaned_users(self.sources);
@@ -242,7 +242,7 @@ impl MaintainCommand<'_> {
             quiet: self.args.display.quiet,
         };
         let json = view::MaintainJson::new(forecast);
-        pages::maintain(&json, &calendars, &uses, self.sources, self.start, extent)
+        pages::render_maintain_page(&json, &calendars, &uses, self.sources, self.start, extent)
     }
 
     fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
@@ -273,7 +273,7 @@ impl MaintainCommand<'_> {
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
-            MaintainFormat::Html => self.page(forecast),
+            MaintainFormat::Html => self.render_page(forecast),
             MaintainFormat::Markdown => report.markdown().markdown(),
             MaintainFormat::Csv if forecast.shoots.is_empty() => {
                 view::profiles_csv(&report.profiles)

@@ -40,7 +40,7 @@ const COMPATIBILITY_FIELDS: &[&str] = &[
 
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let source = profiles::ProfileSource::new(args, io);
-    let requirements = worker_demand(args)?.filter(|_| !args.bastion);
+    let requirements = parse_worker_requirements(args)?.filter(|_| !args.bastion);
     let gates = args.release.into();
     let request = InputRequest {
         gates: Some(&gates),
@@ -54,11 +54,11 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
-        execute(args, &source, requirements, loaded, snapshot, problems, io)
+        show_matches(args, &source, requirements, loaded, snapshot, problems, io)
     })
 }
 
-fn execute(
+fn show_matches(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
     requirements: Option<WorkerRequirements>,
@@ -95,7 +95,7 @@ fn execute(
         }
     };
     let resolved: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
-    let missing = missing_everywhere(&resolved);
+    let missing = find_unknown_names(&resolved);
     if !missing.is_empty() {
         for missing in &missing {
             io.complain(&describe_unknown_name(missing, &query, &matchers));
@@ -154,7 +154,7 @@ fn execute(
             return Ok(Exit::Failure);
         }
     }
-    print(args, &query, &views, selected.len() > 1, io)?;
+    print_matches(args, &query, &views, selected.len() > 1, io)?;
     let is_compatible = views.iter().any(MatchView::any_compatible);
     Ok(Exit::from_findings(!is_compatible))
 }
@@ -213,7 +213,7 @@ fn find_unreadable_field<'a>(
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
-fn worker_demand(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
+fn parse_worker_requirements(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
     let flags = [
         (args.secure_boot, "--secure-boot"),
         (args.in_place, "--in-place"),
@@ -236,7 +236,7 @@ fn worker_demand(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
     }
 }
 
-fn print(
+fn print_matches(
     args: &MatchArgs,
     query: &Query,
     views: &[MatchView<'_, '_, '_>],
@@ -257,7 +257,9 @@ fn print(
                 machine_type: !query.names_one_machine_type(),
             },
         ),
-        MatchFormat::Human => io.render(view::text(views, options), false, args.display.color),
+        MatchFormat::Human => {
+            io.render(view::render_text(views, options), false, args.display.color)
+        }
         MatchFormat::Json => {
             let now = TimeArg::or_now(args.clock.now, io.now);
             return io.print_json(&view::json(views, now, options));
@@ -287,7 +289,7 @@ fn describe_unknown_region(region: &str, profiles: &[EffectiveProfile<'_>]) -> S
 }
 
 /// Returns the requested names that none of the profiles has.
-fn missing_everywhere(resolved: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
+fn find_unknown_names(resolved: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
     let mut sets = resolved.iter().map(|resolved| resolved.missing.clone());
     let first = sets.next().unwrap_or_default();
     sets.fold(first, |common, next| {

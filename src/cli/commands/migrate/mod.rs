@@ -31,11 +31,11 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: false,
     };
     command.run(&request, io, |loaded, edits, io| {
-        execute(args, loaded, edits, io)
+        migrate_landscape(args, loaded, edits, io)
     })
 }
 
-fn execute(
+fn migrate_landscape(
     args: &MigrateArgs,
     loaded: &LoadedInputs<'_>,
     edits: &mut PendingEdits,
@@ -149,7 +149,7 @@ fn print_risks(plan: &MigrationPlan, loaded: &LoadedInputs<'_>, io: &mut Io<'_>)
     let policy = Some(landscape_policy(loaded));
     edited.assess(&loaded.all(), policy, &loaded.settings, |assessment| {
         if assessment.summary.shoots_at_risk > 0 {
-            let document = view::risks(assessment, &edited.sources);
+            let document = view::render_risks(assessment, &edited.sources);
             let text = io.render(document, true, Some(ColorChoice::Never));
             text.trim_end()
                 .lines()

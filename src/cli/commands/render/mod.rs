@@ -47,11 +47,11 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Render, Preview::default());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
-        execute(args, loaded, snapshot, problems, io)
+        render_profiles(args, loaded, snapshot, problems, io)
     })
 }
 
-fn execute(
+fn render_profiles(
     args: &RenderArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -78,7 +78,7 @@ fn execute(
     )
     .updating(stored.files())
     .run();
-    let rejection_counts = rejection_counts(&outcome);
+    let rejection_counts = count_rejections(&outcome);
     let mut has_ambiguous_parent = false;
     let (mut rendered, mut missing_parents) = (Vec::new(), Vec::new());
     // An unparsable file may contain a NamespacedCloudProfile.
@@ -110,7 +110,7 @@ fn execute(
             }
         }
     }
-    let exit = print(args, &rendered, loaded, io)?;
+    let exit = print_profiles(args, &rendered, loaded, io)?;
     let ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
         || has_ambiguous_parent
@@ -141,7 +141,7 @@ fn execute(
 }
 
 /// Counts the API server errors of each object.
-fn rejection_counts(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize> {
+fn count_rejections(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize> {
     let mut rejection_counts = BTreeMap::new();
     // cpcap's own rules do not cause a rejection, and the API server stops at the first failing
     // validation stage.
@@ -185,7 +185,7 @@ fn describe_missing_parent(
     describe_uncertainty(&Uncertainty::MissingProfile(item), snapshot.sources) + &hint
 }
 
-fn print(
+fn print_profiles(
     args: &RenderArgs,
     objects: &[RenderedObject<'_>],
     loaded: &LoadedInputs<'_>,
@@ -200,7 +200,7 @@ fn print(
             provenance: args.provenance,
         };
         let text = match args.format {
-            _ if args.diff => render::document(&object.rendered, &loaded.sources)
+            _ if args.diff => render::render_overrides(&object.rendered, &loaded.sources)
                 .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
             RenderFormat::Yaml => report::yaml(&printed)?,
             RenderFormat::Json => report::json(&printed)?,

@@ -42,11 +42,11 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Report, Preview::default());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
-        execute(args, loaded, snapshot, problems, io)
+        write_report(args, loaded, snapshot, problems, io)
     })
 }
 
-fn execute(
+fn write_report(
     args: &ReportArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -119,14 +119,14 @@ fn execute(
         uses: &uses,
         unread: &unread,
     };
-    let files = pages::report(contents, sources, options);
+    let files = pages::render_site(contents, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
     let directory = io.cwd.join(&args.output);
     Confinement::new(&io.cwd)
         .check(&directory)
         .map_err(|error| CliError::write(name, std::io::Error::other(error)))?;
-    site::write(&directory, name, &files)?;
+    site::write_site(&directory, name, &files)?;
     if !args.quiet {
         let pages = pluralize(pages, "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));

@@ -14,7 +14,11 @@ const MANIFEST_FILE: &str = ".cpcap-report";
 const MANIFEST_HEADER: &str = "# cpcap report wrote these files, and the next one replaces them.";
 
 /// Writes `files`, and removes the obsolete files of the previous report.
-pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) -> CliResult<()> {
+pub(super) fn write_site(
+    dir: &Path,
+    name: &str,
+    files: &BTreeMap<String, String>,
+) -> CliResult<()> {
     if fs::symlink_metadata(dir).is_ok()
         && fs::metadata(dir).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
     {

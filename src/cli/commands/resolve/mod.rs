@@ -43,11 +43,11 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
     let command = (AnalysisCommand::Resolve, args.preview.enabled());
     args.shoots
         .run(command, &request, io, |loaded, snapshot, problems, io| {
-            execute(args, loaded, snapshot, problems, io)
+            resolve_landscape(args, loaded, snapshot, problems, io)
         })
 }
 
-fn execute(
+fn resolve_landscape(
     args: &ResolveArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -114,7 +114,7 @@ fn report_results(
             ));
         }
     } else {
-        print(args, &resolved.shoots, (snapshot, now), io)?;
+        print_shoots(args, &resolved.shoots, (snapshot, now), io)?;
     }
     is_complete &= !selected
         .iter()
@@ -125,7 +125,7 @@ fn report_results(
     ))
 }
 
-fn print(
+fn print_shoots(
     args: &ResolveArgs,
     selected: &[ResolvedShoot<'_>],
     (snapshot, now): (&Snapshot<'_>, Time),

@@ -16,7 +16,7 @@ use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::values::{self, TimeArg};
 use crate::cli::{CliError, CliResult, Io, shoots};
 use crate::ops::assessment::Assessment;
-use crate::ops::editing::{EditTarget, edit_targets};
+use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::ops::retire::{
     DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
     plan_retirement,
@@ -35,7 +35,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
             "--group-by does not apply to JSON; use --format csv",
         ));
     }
-    let (entry, paths) = entry(args, &io.cwd)?;
+    let (entry, paths) = parse_entry(args, &io.cwd)?;
     let now = TimeArg::or_now(args.clock.now, io.now);
     let notice = expiration_date(
         args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)),
@@ -54,11 +54,11 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: args.all_profiles,
     };
     command.run(&request, io, |loaded, edits, io| {
-        execute(args, (entry, &paths), notice, loaded, edits, io)
+        retire_in_landscape(args, (entry, &paths), notice, loaded, edits, io)
     })
 }
 
-fn execute(
+fn retire_in_landscape(
     args: &RetireArgs,
     (entry, paths): (EntryKey<'_>, &[PathBuf]),
     notice: Time,
@@ -97,7 +97,7 @@ fn execute(
         RetireFormat::Json if targets.iter().any(Option::is_some) => edits.combine_json_reports(),
         RetireFormat::Csv => edits.reports = vec![run.notifications.csv()],
         _ if args.group_by.is_some() => {
-            let projects = render(args, run.notifications.document(), io);
+            let projects = render_document(args, run.notifications.document(), io);
             edits
                 .reports
                 .extend(Some(projects).filter(|text| !text.is_empty()));
@@ -110,7 +110,7 @@ fn execute(
     ))
 }
 
-fn render(args: &RetireArgs, document: Document, io: &Io<'_>) -> String {
+fn render_document(args: &RetireArgs, document: Document, io: &Io<'_>) -> String {
     match args.format {
         RetireFormat::Markdown => document.quiet(args.display.quiet).markdown(),
         _ => io.render(document, args.display.quiet, args.display.color),
@@ -187,12 +187,13 @@ impl RetireRun<'_, '_> {
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let (args, edits) = (self.args, &mut *self.edits);
-        let changes = assessment.map(|assessment| EditEffects::assessed(assessment, plan.sources));
+        let changes =
+            assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = plan.forecast(details, self.loaded.settings.now);
         let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
         self.notifications.add(plan, &report, &details.projects);
         match args.format {
-            RetireFormat::Json => edits.reports.push(json::text(&report)?),
+            RetireFormat::Json => edits.reports.push(json::to_pretty_string(&report)?),
             // The table has no place for what could not be determined.
             RetireFormat::Csv => report
                 .caveats(plan)
@@ -200,7 +201,7 @@ impl RetireRun<'_, '_> {
                 .for_each(|line| io.complain(line)),
             RetireFormat::Table | RetireFormat::Markdown => {
                 let document = report.document(plan, changes.as_ref(), args.group_by.is_none());
-                edits.reports.push(render(args, document, io));
+                edits.reports.push(render_document(args, document, io));
             }
         }
         record_edit(args, plan, &report, edits);
@@ -216,7 +217,7 @@ impl RetireRun<'_, '_> {
 fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<RetireRequest<'r>> {
     let names = match target.is_incomplete {
         true => vec![request.entry.name],
-        false => target.matching(request.entry),
+        false => target.matching_entries(request.entry),
     };
     let to_request = |name: &'r str| {
         let current = target.expiration_dates.get(name);
@@ -243,15 +244,15 @@ fn select_targets(
     profile: Option<&str>,
     loaded: &LoadedInputs<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
-    let mut targets = edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
+    let mut targets = list_edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
         loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
     });
     targets.retain(|target| {
-        (args.all_profiles && target.is_incomplete) || !target.matching(entry).is_empty()
+        (args.all_profiles && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });
     let is_exact = targets
         .iter()
-        .any(|target| target.matching(entry) == [entry.name]);
+        .any(|target| target.matching_entries(entry) == [entry.name]);
     if targets.is_empty() || (is_exact && !args.all_profiles) {
         return Ok(vec![None]);
     }
@@ -273,7 +274,7 @@ fn select_targets(
 }
 
 /// Parses the positional arguments into an entry and paths.
-fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
+fn parse_entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let kind = match args.what {
         WhatArg::Kubernetes => EntryKind::KubernetesVersion,
         WhatArg::Image => EntryKind::ImageVersion,

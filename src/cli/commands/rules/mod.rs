@@ -20,7 +20,7 @@ pub(in crate::cli) fn run(args: &RulesArgs, io: &mut Io<'_>) -> CliResult {
     let color = io.color(io.stdout_terminal, args.display.color);
     let text = match args.format {
         RulesFormat::Table if args.display.quiet => views::rules::names(&rules),
-        RulesFormat::Table => views::rules::document(&rules).text(TerminalOptions {
+        RulesFormat::Table => views::rules::render_table(&rules).text(TerminalOptions {
             width: io.width.unwrap_or(140),
             color,
         }),

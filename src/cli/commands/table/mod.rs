@@ -71,12 +71,12 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
             loaded,
             Preview::default(),
             io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+            |snapshot, problems, io| tabulate_landscape(args, loaded, snapshot, problems, io),
         )
     })
 }
 
-fn execute(
+fn tabulate_landscape(
     args: &TableArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -145,7 +145,7 @@ fn execute(
     }
     let shown = tables.len();
     if shown > 0 {
-        print(args, tables, &filters, options, io)?;
+        print_tables(args, tables, &filters, options, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -184,7 +184,7 @@ type ProfileTables<'p, 't> = Vec<(
     ProfileTable<'t>,
 )>;
 
-fn print<'t>(
+fn print_tables<'t>(
     args: &TableArgs,
     tables: ProfileTables<'_, 't>,
     filters: &TableFilters,
@@ -228,7 +228,7 @@ fn print<'t>(
                 ProfilePage::new(profile, written, subject, Ok(first), options)
             };
             let pages = tables.into_iter().map(page).collect();
-            pages::profiles(pages, PageFrame::default(), options)
+            pages::render_profiles_page(pages, PageFrame::default(), options)
         }
     };
     io.stdout.write_all(text.as_bytes())

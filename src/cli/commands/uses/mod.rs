@@ -35,11 +35,11 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
     let command = (AnalysisCommand::Uses, Preview::default());
     args.shoots
         .run(command, &request, io, |loaded, snapshot, problems, io| {
-            execute(args, loaded, snapshot, problems, io)
+            show_uses(args, loaded, snapshot, problems, io)
         })
 }
 
-fn execute(
+fn show_uses(
     args: &UsesArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -76,7 +76,7 @@ fn execute(
     }
     let has_results = uses.profiles.iter().any(|profile| profile.asked);
     if has_results {
-        print(
+        print_uses(
             args,
             UsesView {
                 uses: &uses,
@@ -174,7 +174,7 @@ fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a
     });
 }
 
-fn print(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
+fn print_uses(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
         UsesFormat::Table => io.render(view.text(), args.display.quiet, args.display.color),
         UsesFormat::Markdown => view.markdown().quiet(args.display.quiet).markdown(),

@@ -29,11 +29,11 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Verbs, Preview::default());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
-        execute(args, loaded, snapshot, problems, io)
+        show_verbs(args, loaded, snapshot, problems, io)
     })
 }
 
-fn execute(
+fn show_verbs(
     args: &VerbsArgs,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -85,11 +85,11 @@ fn execute(
     } else {
         match args.format {
             VerbsFormat::Table => io.render(
-                table::document(&requirements),
+                table::render_table(&requirements),
                 args.display.quiet,
                 args.display.color,
             ),
-            VerbsFormat::Json => json::text(&table::json(&requirements))?,
+            VerbsFormat::Json => json::to_pretty_string(&table::json(&requirements))?,
         }
     };
     io.stdout.write_all(text.as_bytes())?;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lsp_types::{CodeAction, CodeActionKind, Command, Diagnostic, Range, TextEdit};
 use serde_json::json;
 
-use super::positions::touches;
+use super::positions::touches_cursor;
 use super::workspace_edit::{DocumentUris, build_workspace_edit, to_text_edits};
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile};
@@ -16,7 +16,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::source::Span;
 use crate::check::fix::{Patch, is_kept};
-use crate::edit::layout::newline;
+use crate::edit::layout::detect_newline;
 use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 
 /// A code action request.
@@ -66,7 +66,7 @@ pub fn actions(
     let span = positions.span(request.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
         let own = finding.place.span;
-        own.start <= span.end && span.start <= own.end && request.is_about(diagnostic)
+        own.start <= span.end && span.start <= own.end && request.covers_diagnostic(diagnostic)
     };
     let selected: Vec<&(&Finding, Diagnostic)> = match request.wants(&CodeActionKind::QUICKFIX) {
         true => findings.iter().filter(is_here).take(MAX_FINDINGS).collect(),
@@ -114,9 +114,9 @@ pub fn actions(
         });
     }
     if request.by_person && request.wants(&CodeActionKind::REFACTOR_REWRITE) {
-        let rewrites = expirations(analysis, span);
-        let migration =
-            migration(analysis, span).and_then(|title| Some((title, (rewriters.migrated)()?)));
+        let rewrites = build_expiration_rewrites(analysis, span);
+        let migration = find_migration_title(analysis, span)
+            .and_then(|title| Some((title, (rewriters.migrated)()?)));
         actions.extend(
             rewrites
                 .into_iter()
@@ -186,7 +186,7 @@ fn documentation_actions(
 
 /// Offers the first step of `cpcap retire` for a version without an expiration date. Returns titles
 /// and new file contents.
-fn expirations(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
+fn build_expiration_rewrites(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
     let now = analysis.settings.now;
     let date = next_midnight(Time::from_unix(
         now.unix().saturating_add(DEFAULT_NOTICE_SECONDS),
@@ -215,7 +215,7 @@ fn expirations(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, Stri
                 image,
                 name: *version.version,
             };
-            if own.is_some_and(|own| touches(own, span.start))
+            if own.is_some_and(|own| touches_cursor(own, span.start))
                 && let Some(text) = with_expiration_date(item, key, date, texts, analysis.settings)
             {
                 let title = format!(
@@ -231,7 +231,7 @@ fn expirations(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, Stri
 }
 
 /// The title of the migration action, if the cursor is in a legacy profile.
-fn migration(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
+fn find_migration_title(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
     let profiles = analysis
         .items
         .iter()
@@ -245,8 +245,9 @@ fn migration(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
         }
         ObjectSpec::Shoot(_) => false,
     };
-    let is_here =
-        |item: &&&DecodedObject<'_>| touches(item.document.tree.span(item.object.node), span.start);
+    let is_here = |item: &&&DecodedObject<'_>| {
+        touches_cursor(item.document.tree.span(item.object.node), span.start)
+    };
     let selected = profiles.clone().filter(is_legacy).find(is_here)?;
     Some(match profiles.count() {
         1 => format!(
@@ -269,7 +270,7 @@ impl ActionRequest<'_> {
     }
 
     /// Whether the request covers a diagnostic. If it lists none from cpcap, it covers all.
-    fn is_about(&self, finding: &Diagnostic) -> bool {
+    fn covers_diagnostic(&self, finding: &Diagnostic) -> bool {
         let is_ours = |other: &&Diagnostic| other.source == finding.source;
         let mut shown = self.shown.iter().filter(is_ours).peekable();
         let is_same = |other: &Diagnostic| {
@@ -310,7 +311,7 @@ fn suppression_edits(
     findings: &[&(&Finding, Diagnostic)],
     file: &ParsedFile<'_>,
 ) -> Vec<Option<Edit>> {
-    let comment = |(finding, _): &&(&Finding, Diagnostic)| comment(finding, file);
+    let comment = |(finding, _): &&(&Finding, Diagnostic)| build_suppression_comment(finding, file);
     let edits: Vec<Option<Edit>> = findings.iter().map(comment).collect();
     // Only a comment's position affects parsing, so verify each position once.
     let places: BTreeMap<Span, &Edit> = edits
@@ -324,16 +325,16 @@ fn suppression_edits(
     edits.into_iter().map(|edit| edit.filter(is_kept)).collect()
 }
 
-fn comment(finding: &Finding, file: &ParsedFile<'_>) -> Option<Edit> {
+fn build_suppression_comment(finding: &Finding, file: &ParsedFile<'_>) -> Option<Edit> {
     let (source, offset) = (file.source, finding.place.span.start);
     let mut documents = file.documents.iter();
-    if documents.any(|document| document.json && touches(document.span, offset)) {
+    if documents.any(|document| document.json && touches_cursor(document.span, offset)) {
         return None;
     }
     let line = source.line_span(source.line_index(offset));
     let text = source.slice(line);
     let indent = text.len() - text.trim_start_matches(' ').len();
-    let end = newline(source.text());
+    let end = detect_newline(source.text());
     Some(Edit {
         span: Span::at(line.start as usize),
         text: format!("{:indent$}# cpcap: ignore[{}]{end}", "", finding.rule),
@@ -346,7 +347,7 @@ fn safe_positions(lines: &[&Edit], file: &ParsedFile<'_>) -> BTreeSet<Span> {
     if lines.is_empty() {
         return BTreeSet::new();
     }
-    if reads_as_before(lines, file) {
+    if preserves_meaning(lines, file) {
         return lines.iter().map(|line| line.span).collect();
     }
     let (first, rest) = lines.split_at(lines.len() / 2);
@@ -358,7 +359,7 @@ fn safe_positions(lines: &[&Edit], file: &ParsedFile<'_>) -> BTreeSet<Span> {
     spans
 }
 
-fn reads_as_before(lines: &[&Edit], file: &ParsedFile<'_>) -> bool {
+fn preserves_meaning(lines: &[&Edit], file: &ParsedFile<'_>) -> bool {
     #[cfg(test)]
     READINGS.set(READINGS.get() + 1);
     let Some(patch) = Patch::new(lines.iter().copied()) else {

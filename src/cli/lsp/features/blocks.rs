@@ -7,7 +7,7 @@ use crate::output::{self, Document};
 const WIDTH: usize = 80;
 
 /// The display options for hovers.
-pub(super) const LOOK: MatchDisplayOptions = MatchDisplayOptions {
+pub(super) const HOVER_OPTIONS: MatchDisplayOptions = MatchDisplayOptions {
     color: false,
     width: WIDTH,
     expand: false,
@@ -15,7 +15,7 @@ pub(super) const LOOK: MatchDisplayOptions = MatchDisplayOptions {
 };
 
 /// Renders a document as a fenced code block.
-pub(super) fn block(document: &Document) -> String {
+pub(super) fn format_code_block(document: &Document) -> String {
     let text = document.text(output::TerminalOptions {
         width: WIDTH,
         color: false,

@@ -6,7 +6,7 @@ use crate::base::model::object::ObjectKind;
 use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentTable};
 
 /// The maximum number of file names to list.
-const SHOWN: usize = 8;
+const MAX_FILE_NAMES: usize = 8;
 
 /// A number of successes out of a total.
 #[derive(Clone, Copy, Debug, Default)]
@@ -85,7 +85,7 @@ impl FolderReport {
             ),
         };
         let passed = (!self.passed.is_empty()).then(|| {
-            let names = messages::join_truncated(&self.passed, SHOWN, SHOWN);
+            let names = messages::join_truncated(&self.passed, MAX_FILE_NAMES, MAX_FILE_NAMES);
             let why = "unparsable documents that are not Gardener manifests";
             DefinitionEntry::name("skipped", format!("{why}, in {names}"))
         });

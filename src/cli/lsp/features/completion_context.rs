@@ -107,7 +107,7 @@ pub(super) struct CompletionContext<'t> {
     /// The keys that the map already has.
     pub keys: BTreeSet<&'t str>,
     /// The enclosing nodes, outermost first.
-    pub around: Vec<EnclosingNode>,
+    pub enclosing: Vec<EnclosingNode>,
     /// The key of the enclosing list, if the line is an item in a list of strings.
     pub list: Option<&'t str>,
     /// The other elements of that list.
@@ -237,7 +237,7 @@ pub(super) fn block_context<'t>(
         return None;
     }
     let levels = enclosing_nodes(item, offset);
-    if let Some(context) = in_list(tree, &levels, file, line) {
+    if let Some(context) = find_list_context(tree, &levels, file, line) {
         return Some(context);
     }
     let column = |level: &EnclosingNode| first_column(tree, *level, file);
@@ -291,7 +291,7 @@ fn trim_trailing_comments(mut text: &str) -> &str {
 }
 
 /// The completion context of an item in a list of strings.
-fn in_list<'t>(
+fn find_list_context<'t>(
     tree: &'t Tree<'_>,
     levels: &[EnclosingNode],
     file: &ParsedFile<'_>,
@@ -303,7 +303,7 @@ fn in_list<'t>(
     let depth = levels.iter().rposition(|level| {
         let is_texts =
             matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
-        let key = level.key.map(|key| column_of(tree.span(key).start, file));
+        let key = level.key.map(|key| find_column(tree.span(key).start, file));
         is_texts && key.is_some_and(|column| column <= line.dash)
     })?;
     let around = levels.get(..depth)?.to_vec();
@@ -315,7 +315,7 @@ fn in_list<'t>(
     Some(context)
 }
 
-fn column_of(byte: u32, file: &ParsedFile<'_>) -> usize {
+fn find_column(byte: u32, file: &ParsedFile<'_>) -> usize {
     let line = file.source.line_span(file.source.line_index(byte));
     (byte - line.start) as usize
 }
@@ -323,7 +323,7 @@ fn column_of(byte: u32, file: &ParsedFile<'_>) -> usize {
 impl<'t> CompletionContext<'t> {
     /// The names of the enclosing fields, outermost first.
     pub(crate) fn field_path(&self) -> Vec<&'static str> {
-        self.around
+        self.enclosing
             .iter()
             .filter_map(EnclosingNode::field_name)
             .collect()
@@ -338,7 +338,7 @@ impl<'t> CompletionContext<'t> {
             owner,
             shape,
             keys,
-            around,
+            enclosing: around,
             list: None,
             others: Vec::new(),
         }
@@ -350,5 +350,5 @@ fn first_column(tree: &Tree<'_>, level: EnclosingNode, file: &ParsedFile<'_>) ->
     let NodeKind::Mapping(pairs) = tree.node(level.node).kind else {
         return None;
     };
-    Some(column_of(tree.span(pairs.first()?.0).start, file))
+    Some(find_column(tree.span(pairs.first()?.0).start, file))
 }

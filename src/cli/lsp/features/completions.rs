@@ -7,9 +7,9 @@ use lsp_types::{
 
 use super::DocumentAnalysis;
 use super::completion_context::{block_context, flow_context, parse_line};
-use super::hover::{describe_field, shape_of};
-use super::snippets::{EntrySnippet, snippet};
-use super::values::{keys, values};
+use super::hover::{describe_field, describe_field_type};
+use super::snippets::{EntrySnippet, build_snippet};
+use super::values::{list_key_candidates, list_value_candidates};
 use crate::base::model::schema::{Field, Shape};
 use crate::base::sanitize::escape_line as clean;
 use crate::base::source::Span;
@@ -58,7 +58,7 @@ pub fn completions(
     let with_colon = |key: String| if line.is_key { key } else { key + ": " };
     let opening = |field: &Field| match line.is_key || line.in_brackets {
         true => with_colon(written(field.name)),
-        false => opening(field, line.column),
+        false => format_field_start(field, line.column),
     };
     match line.key.or(context.list) {
         Some(key) => {
@@ -84,14 +84,14 @@ pub fn completions(
                     ["true", "false"].iter().for_each(|value| add(value, None));
                 }
             }
-            for (value, detail) in values(analysis, item, &context, key) {
+            for (value, detail) in list_value_candidates(analysis, item, &context, key) {
                 add(&value, detail);
             }
             items
         }
         None => {
             let mut items = Vec::new();
-            let new = snippet(analysis, item, &line, &context).filter(|_| !line.is_key);
+            let new = build_snippet(analysis, item, &line, &context).filter(|_| !line.is_key);
             items.extend(new.map(|snippet| snippet_item(snippet, with_placeholders, complete)));
             let fields = context
                 .owner
@@ -103,7 +103,7 @@ pub fn completions(
                 }
                 items.push(CompletionItem {
                     kind: Some(CompletionItemKind::FIELD),
-                    detail: Some(shape_of(field)),
+                    detail: Some(describe_field_type(field)),
                     documentation: Some(Documentation::MarkupContent(MarkupContent {
                         kind: MarkupKind::Markdown,
                         value: describe_field(owner, field),
@@ -113,7 +113,7 @@ pub fn completions(
                     ..complete(field.name, opening(field))
                 });
             }
-            for (name, detail) in keys(analysis, item, &context) {
+            for (name, detail) in list_key_candidates(analysis, item, &context) {
                 if !context.keys.contains(&*name) {
                     items.push(CompletionItem {
                         kind: Some(CompletionItemKind::FIELD),
@@ -128,7 +128,7 @@ pub fn completions(
 }
 
 /// A field name and colon, followed by the start of a nested block if needed.
-fn opening(field: &Field, column: usize) -> String {
+fn format_field_start(field: &Field, column: usize) -> String {
     let name = field.name;
     match field.shape {
         Shape::List(_) => format!("{name}:\n{:column$}- ", ""),

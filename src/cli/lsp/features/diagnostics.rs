@@ -24,11 +24,11 @@ pub fn diagnostics(
     findings
         .iter()
         .filter(|finding| finding.place.file == file)
-        .map(|finding| diagnostic(finding, sources, uris, encoding))
+        .map(|finding| convert_finding(finding, sources, uris, encoding))
         .collect()
 }
 
-fn diagnostic(
+fn convert_finding(
     finding: &Finding,
     sources: &Sources,
     uris: &dyn DocumentUris,
@@ -49,13 +49,13 @@ fn diagnostic(
     let message = with_help(&text, finding.help.as_deref());
     Diagnostic {
         range: positions(finding.place.file).range(finding.place.span),
-        severity: Some(severity(finding.severity)),
+        severity: Some(convert_severity(finding.severity)),
         code: Some(NumberOrString::String(finding.rule.to_owned())),
-        code_description: page(finding.rule).map(|href| CodeDescription { href }),
+        code_description: find_docs_uri(finding.rule).map(|href| CodeDescription { href }),
         source: Some("cpcap".to_owned()),
         message,
         related_information: (!related.is_empty()).then_some(related),
-        tags: tag(finding.rule).map(|tag| vec![tag]),
+        tags: find_tag(finding.rule).map(|tag| vec![tag]),
         data: None,
     }
 }
@@ -99,7 +99,7 @@ fn with_help(text: &str, help: Option<&str>) -> String {
     message
 }
 
-fn severity(level: Severity) -> DiagnosticSeverity {
+fn convert_severity(level: Severity) -> DiagnosticSeverity {
     match level {
         Severity::Error => DiagnosticSeverity::ERROR,
         Severity::Warning => DiagnosticSeverity::WARNING,
@@ -108,11 +108,11 @@ fn severity(level: Severity) -> DiagnosticSeverity {
 }
 
 /// The rule's documentation URL, if the build has one.
-fn page(rule: &str) -> Option<Uri> {
+fn find_docs_uri(rule: &str) -> Option<Uri> {
     crate::docs_url(rule)?.parse().ok()
 }
 
-fn tag(rule: &str) -> Option<DiagnosticTag> {
+fn find_tag(rule: &str) -> Option<DiagnosticTag> {
     match rules::role(rule) {
         Some(RuleRole::Unused) => Some(DiagnosticTag::UNNECESSARY),
         Some(RuleRole::Outdated) => Some(DiagnosticTag::DEPRECATED),

@@ -59,7 +59,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
         let shape = levels.last().and_then(|level: &EnclosingNode| level.shape);
         let (next, shape, field, key) = match step {
             TreeStep::Key(key) => {
-                let Some(value) = value_of(tree, node, key) else {
+                let Some(value) = find_value(tree, node, key) else {
                     break;
                 };
                 let (shape, field) = child_schema(item, shape, key, value);
@@ -145,7 +145,7 @@ pub(super) fn find_shoot_config(
 }
 
 /// The value of a key node, without resolving merges.
-fn value_of(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
+fn find_value(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
     match tree.node(map).kind {
         NodeKind::Mapping(pairs) => pairs
             .iter()

@@ -1,17 +1,17 @@
 //! Hover text for flavors, in `spec.machineImages` or `providerConfig`.
 
 use super::DocumentAnalysis;
-use super::blocks::{LOOK, block};
+use super::blocks::{HOVER_OPTIONS, format_code_block};
 use super::fields::EnclosingNode;
 use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::capabilities;
+use crate::base::model::cloudprofile::read_capabilities;
 use crate::base::model::cursor::Cursor;
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_ as table;
 
 /// Maximum number of flavors described at once.
-const SHOWN: usize = 4;
+const MAX_FLAVORS: usize = 4;
 
 /// Shows which machine types select the flavor under the cursor, or each flavor if it is on the
 /// list's key.
@@ -56,11 +56,16 @@ pub(super) fn describe_flavors<'v>(
                 } else {
                     cursor
                 };
-                let row = matcher.layout().row(&capabilities(cursor));
+                let row = matcher.layout().row(&read_capabilities(cursor));
                 let flavor = matcher.flavor_with(entry, &row, position)?;
-                Some(block(&table::flavor(&matcher, index, flavor, LOOK)))
+                Some(format_code_block(&table::render_flavor(
+                    &matcher,
+                    index,
+                    flavor,
+                    HOVER_OPTIONS,
+                )))
             })
-            .take(SHOWN)
+            .take(MAX_FLAVORS)
             .collect();
         (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
     })?

@@ -2,7 +2,7 @@
 
 use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 
-use super::positions::touches;
+use super::positions::touches_cursor;
 use super::{DocumentAnalysis, HintOptions, pools};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages::{self, artifacts, pluralize};
@@ -18,7 +18,7 @@ use crate::output::views::resolve::describe_default;
 
 /// A hint to show after an offset.
 struct PendingHint {
-    at: u32,
+    offset: u32,
     label: String,
     tooltip: Option<String>,
 }
@@ -38,15 +38,15 @@ pub fn hints(
                 hints.extend(shoot_hints(analysis, item, options));
             }
             (_, Some(profile)) if options.dates => {
-                dates(profile, analysis.settings.now, &mut hints)
+                add_date_hints(profile, analysis.settings.now, &mut hints);
             }
             _ => {}
         }
     }
-    hints.retain(|hint| touches(span, hint.at));
-    hints.sort_by_key(|hint| hint.at);
+    hints.retain(|hint| touches_cursor(span, hint.offset));
+    hints.sort_by_key(|hint| hint.offset);
     let hint = |hint: PendingHint| InlayHint {
-        position: analysis.positions.position(hint.at),
+        position: analysis.positions.position(hint.offset),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),
         kind: None,
         text_edits: None,
@@ -61,7 +61,7 @@ pub fn hints(
 }
 
 /// Adds a relative date to each expiration date and lifecycle stage.
-fn dates(profile: &CloudProfile<'_>, now: Time, hints: &mut Vec<PendingHint>) {
+fn add_date_hints(profile: &CloudProfile<'_>, now: Time, hints: &mut Vec<PendingHint>) {
     let images = profile.machine_images.iter();
     let image_entries =
         images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
@@ -69,7 +69,7 @@ fn dates(profile: &CloudProfile<'_>, now: Time, hints: &mut Vec<PendingHint>) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
             hints.extend(date.time().map(|time| PendingHint {
-                at: date.span.end,
+                offset: date.span.end,
                 label: relative_date(time, now),
                 tooltip: None,
             }));
@@ -97,7 +97,7 @@ fn shoot_hints<'v>(
         return Vec::new();
     };
     let hints = analysis.with_profile(item, |profile| {
-        pools::resolved(analysis, item, profile, false, |resolved| {
+        pools::with_resolved_shoot(analysis, item, profile, false, |resolved| {
             default_hints(&shoot, profile, resolved, options)
         })
     });
@@ -114,7 +114,7 @@ fn default_hints(
     let mut fill = |written: &str, span: Span, label: &str, value: ResolvedValue<'_>| {
         let filled = describe_default(value).filter(|_| options.defaults);
         hints.extend(filled.map(|filled| PendingHint {
-            at: span.end,
+            offset: span.end,
             label: match written {
                 "" => format!("{label} {}", value.value),
                 _ => format!("→ {}", value.value),
@@ -139,7 +139,7 @@ fn default_hints(
                 pool.kubernetes,
             );
         }
-        let span = span_of_image(worker);
+        let span = find_image_span(worker);
         let image = worker.image.as_ref();
         if image.is_none_or(|image| image.name.is_empty()) {
             fill("", span, "image", pool.image);
@@ -150,14 +150,14 @@ fn default_hints(
     if options.flavors {
         let pools = shoot.workers.iter().zip(&resolved.pools).enumerate();
         hints.extend(pools.filter_map(|(index, (worker, pool))| {
-            flavor(profile, worker, pool, &resolved.used_flavor(index)?)
+            build_flavor_hint(profile, worker, pool, &resolved.used_flavor(index)?)
         }));
     }
     hints
 }
 
 /// The value that image hints attach to: the version, else the image name, else the machine type.
-fn span_of_image(worker: &Worker<'_>) -> Span {
+fn find_image_span(worker: &Worker<'_>) -> Span {
     match &worker.image {
         Some(image) if image.version.value.is_some() => image.version.span,
         Some(image) if !image.name.is_empty() => image.name.span,
@@ -166,7 +166,7 @@ fn span_of_image(worker: &Worker<'_>) -> Span {
 }
 
 /// The selected flavor, with its capabilities as the tooltip.
-fn flavor(
+fn build_flavor_hint(
     profile: &EffectiveProfile<'_>,
     worker: &Worker<'_>,
     pool: &ResolvedPool<'_>,
@@ -189,7 +189,7 @@ fn flavor(
         }
     };
     Some(PendingHint {
-        at: span_of_image(worker).end,
+        offset: find_image_span(worker).end,
         label,
         tooltip: Some(tooltip),
     })

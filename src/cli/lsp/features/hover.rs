@@ -3,10 +3,10 @@
 
 use lsp_types::{Hover, HoverContents, MarkupContent, MarkupKind};
 
-use super::blocks::{LOOK, block};
+use super::blocks::{HOVER_OPTIONS, format_code_block};
 use super::fields::enclosing_nodes;
-use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences, key};
-use super::positions::touches;
+use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences, to_entry_key};
+use super::positions::touches_cursor;
 use super::{DocumentAnalysis, flavors, pools};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -18,7 +18,7 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::Span;
 use crate::check::lint::describe_uncertainty;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
-use crate::output::markdown::escape;
+use crate::output::markdown::escape_paragraph;
 use crate::output::schemas;
 use crate::output::views::match_::{self as table, MatchQuery, MatchView};
 use crate::output::views::resolve as resolve_view;
@@ -45,7 +45,7 @@ fn hover_in_object<'v>(
     item: &'v DecodedObject<'v>,
     byte: u32,
 ) -> Option<(String, Span)> {
-    let is_here = |span: &Span| touches(*span, byte);
+    let is_here = |span: &Span| touches_cursor(*span, byte);
     let levels = enclosing_nodes(item, byte);
     let flavor = || flavors::describe_flavors(analysis, item, &levels);
     let field = levels.last().and_then(|level| level.field);
@@ -54,7 +54,7 @@ fn hover_in_object<'v>(
         let paragraphs: Vec<String> = std::iter::once(described).chain(flavor()).collect();
         return Some((paragraphs.join("\n\n"), schema.key));
     }
-    let pool = pools::pool(item, &levels);
+    let pool = pools::find_pool(item, &levels);
     let occurrence = find_occurrences(item)
         .into_iter()
         .find(|occurrence| is_here(&occurrence.span));
@@ -63,15 +63,15 @@ fn hover_in_object<'v>(
         .map(|occurrence| occurrence.span)
         .or_else(|| {
             let (_, map) = pool?;
-            pools::name(item, map).filter(is_here)
+            pools::find_name_span(item, map).filter(is_here)
         })?;
     if let Err(reason) = analysis.snapshot.require_unambiguous(item) {
         return Some((
-            escape(&describe_uncertainty(&reason, analysis.sources)),
+            escape_paragraph(&describe_uncertainty(&reason, analysis.sources)),
             span,
         ));
     }
-    let symbol = occurrence.as_ref().map(|occurrence| occurrence.thing);
+    let symbol = occurrence.as_ref().map(|occurrence| occurrence.symbol);
     let pool_value = || {
         let (index, _) = pool.filter(|_| symbol.is_none_or(belongs_to_pool))?;
         describe_pool(analysis, item, index, symbol.is_none())
@@ -106,8 +106,8 @@ fn describe_pool<'v>(
 ) -> Option<String> {
     let region = Some(Shoot::region_of(item.cursor()));
     analysis.with_profile(item, |profile| {
-        pools::resolved(analysis, item, profile, true, |shoot| {
-            let mut text = block(&resolve_view::pool(shoot, index));
+        pools::with_resolved_shoot(analysis, item, profile, true, |shoot| {
+            let mut text = format_code_block(&resolve_view::render_pool(shoot, index));
             if let Some(pool) = shoot.pools.get(index).filter(|_| reasons) {
                 let (machine, image) = (pool.machine_type, pool.image.value);
                 let versions = [pool.version.value];
@@ -123,7 +123,7 @@ fn describe_pool<'v>(
 /// A field with its type, its description and its values, as Markdown.
 pub(super) fn describe_field(owner: &Type, field: &Field) -> String {
     let name = field.name;
-    let mut text = format!("`{name}`: {}", shape_of(field));
+    let mut text = format!("`{name}`: {}", describe_field_type(field));
     if let Some(description) = schemas::description(owner, name) {
         text += &format!("\n\n{description}");
     }
@@ -136,14 +136,14 @@ pub(super) fn describe_field(owner: &Type, field: &Field) -> String {
 }
 
 /// A field's type, for display.
-pub(super) fn shape_of(field: &Field) -> String {
+pub(super) fn describe_field_type(field: &Field) -> String {
     match (field.shape, field.name) {
         (Shape::Quantity, "cpu" | "gpu") => "quantity, such as `4`".to_owned(),
-        (other, _) => shape(&other),
+        (other, _) => describe_shape(&other),
     }
 }
 
-fn shape(value_type: &Shape) -> String {
+fn describe_shape(value_type: &Shape) -> String {
     match value_type {
         Shape::String => "string".to_owned(),
         Shape::Bool => "`true` or `false`".to_owned(),
@@ -154,8 +154,8 @@ fn shape(value_type: &Shape) -> String {
         Shape::Duration => "duration, such as `1h30m`".to_owned(),
         Shape::IntOrString => "integer or string".to_owned(),
         Shape::Raw => "extension-specific object".to_owned(),
-        Shape::List(element) => format!("list of {}", shape(element)),
-        Shape::Map(element) => format!("map of {}", shape(element)),
+        Shape::List(element) => format!("list of {}", describe_shape(element)),
+        Shape::Map(element) => format!("map of {}", describe_shape(element)),
         Shape::Object(_) => "object".to_owned(),
     }
 }
@@ -184,7 +184,9 @@ fn describe_symbol<'v>(
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
                 let both = |result: MatchView<'_, '_, '_>| {
-                    let artifacts = table::artifacts(&result, LOOK).as_ref().map(block);
+                    let artifacts = table::artifacts(&result, HOVER_OPTIONS)
+                        .as_ref()
+                        .map(format_code_block);
                     std::iter::once(render_match(result))
                         .chain(artifacts)
                         .collect()
@@ -196,11 +198,11 @@ fn describe_symbol<'v>(
                 let listed = versions.find(|entry| *entry.version == version);
                 let timeline =
                     listed.map(|listed| table::describe_lifecycle(listed, analysis.settings.now));
-                let written = occurrence.thing.name();
+                let written = occurrence.symbol.name();
                 let is_filled = timeline.is_none() || written != version;
                 let filled = is_filled.then(|| describe_prefix(analysis, item, profile, written));
                 let paragraphs = filled.flatten().into_iter().chain(timeline);
-                paragraphs.map(|text| escape(&text)).collect()
+                paragraphs.map(|text| escape_paragraph(&text)).collect()
             }
             ProfileSymbol::Capability(name) => describe(name, None).into_iter().collect(),
             ProfileSymbol::Value(name, value) => describe(name, Some(value)).into_iter().collect(),
@@ -221,7 +223,7 @@ fn describe_prefix<'v>(
     profile: &EffectiveProfile<'v>,
     written: &str,
 ) -> Option<String> {
-    pools::resolved(analysis, item, profile, false, |shoot| {
+    pools::with_resolved_shoot(analysis, item, profile, false, |shoot| {
         let pools = shoot.pools.iter().map(|pool| pool.kubernetes);
         let mut versions = std::iter::once(shoot.kubernetes).chain(pools);
         versions
@@ -237,7 +239,7 @@ fn describe_users<'u>(
     symbol: ProfileSymbol<'u>,
     uses: &'u UsageIndex<'u>,
 ) -> Option<String> {
-    let key = key(symbol)?;
+    let key = to_entry_key(symbol)?;
     let mut items = std::iter::once(profile.item).chain(profile.parent);
     let entry = items.find_map(|item| uses.of(item)?.listed(key))?;
     let table = uses_view::UsesView {
@@ -246,12 +248,12 @@ fn describe_users<'u>(
         filter: uses_view::UsageFilter::All,
         expand: false,
     };
-    Some(escape(&table.sentence(entry)))
+    Some(escape_paragraph(&table.describe_usage(entry)))
 }
 
 /// Renders the output of `cpcap match`.
 fn render_match(result: MatchView<'_, '_, '_>) -> String {
-    block(&table::text(&[result], LOOK).quiet(true))
+    format_code_block(&table::render_text(&[result], HOVER_OPTIONS).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.
@@ -318,8 +320,8 @@ fn describe_capability(
     let values: Vec<String> = values.collect();
     let mut text = format!(
         "Values of capability {}, in order of preference: {}",
-        escape(&messages::quoted(name)),
-        escape(&values.join(", "))
+        escape_paragraph(&messages::quoted(name)),
+        escape_paragraph(&values.join(", "))
     );
     let Some(value) = value else {
         return Some(text);
@@ -338,8 +340,8 @@ fn describe_capability(
         .collect();
     text += &format!(
         "\n\nMachine types that support {}: {}",
-        escape(&messages::quoted(value)),
-        escape(&messages::quoted_short_list(types.iter().copied(), 8))
+        escape_paragraph(&messages::quoted(value)),
+        escape_paragraph(&messages::quoted_short_list(types.iter().copied(), 8))
     );
     Some(text)
 }

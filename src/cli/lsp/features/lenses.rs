@@ -35,14 +35,14 @@ pub fn lenses(analysis: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
                     .collect();
                 shoots.sort_unstable();
                 shoots.dedup();
-                (ProfileSymbol::of(entry.key), shoots.len())
+                (ProfileSymbol::from_key(entry.key), shoots.len())
             })
             .collect();
         for occurrence in find_occurrences(item)
             .into_iter()
             .filter(|occurrence| occurrence.defines)
         {
-            let Some(shoots) = counts.get(&occurrence.thing).filter(|shoots| **shoots > 0) else {
+            let Some(shoots) = counts.get(&occurrence.symbol).filter(|shoots| **shoots > 0) else {
                 continue;
             };
             lenses.push(CodeLens {

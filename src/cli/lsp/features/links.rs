@@ -22,10 +22,13 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
             .into_iter()
             .filter(|occurrence| !occurrence.defines)
         {
-            let target = target(analysis, item, &occurrence, uris);
-            links.extend(
-                target.map(|target| (occurrence.span, link(analysis, occurrence.span, target))),
-            );
+            let target = find_profile_uri(analysis, item, &occurrence, uris);
+            links.extend(target.map(|target| {
+                (
+                    occurrence.span,
+                    build_link(analysis, occurrence.span, target),
+                )
+            }));
         }
     }
     let items = analysis.items.iter().copied();
@@ -40,7 +43,7 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
             continue;
         };
         let mut link = match crate::docs_url(rule.name).and_then(|url| url.parse().ok()) {
-            Some(target) => link(analysis, selector.span, target),
+            Some(target) => build_link(analysis, selector.span, target),
             None => DocumentLink {
                 range: analysis.positions.range(selector.span),
                 target: None,
@@ -55,7 +58,7 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
     links.into_iter().map(|(_, link)| link).collect()
 }
 
-fn link(analysis: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
+fn build_link(analysis: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
     DocumentLink {
         range: analysis.positions.range(span),
         target: Some(target),
@@ -65,16 +68,16 @@ fn link(analysis: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLin
 }
 
 /// The URI of the referenced profile, with the line number as a fragment.
-fn target<'v>(
+fn find_profile_uri<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     occurrence: &SymbolOccurrence<'_>,
     uris: &dyn DocumentUris,
 ) -> Option<Uri> {
-    let ProfileSymbol::Profile(name) = occurrence.thing else {
+    let ProfileSymbol::Profile(name) = occurrence.symbol else {
         return None;
     };
-    let mut definers = analysis.definers(item).into_iter();
+    let mut definers = analysis.find_defining_profiles(item).into_iter();
     let profile = definers.find(|profile| {
         !profile.is_same_object(item) && *profile.object.meta.name.value == *name
     })?;

@@ -3,7 +3,7 @@
 use lsp_types::{Location, Range};
 
 use super::occurrences::{SymbolOccurrence, find_occurrences};
-use super::positions::touches;
+use super::positions::touches_cursor;
 use super::workspace_edit::DocumentUris;
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::DecodedObject;
@@ -11,19 +11,23 @@ use crate::base::source::FileId;
 
 impl<'v> DocumentAnalysis<'v> {
     /// The symbol at an offset, and the object that contains it.
-    pub(super) fn mention_at(
+    pub(super) fn find_occurrence_at(
         &self,
         byte: u32,
     ) -> Option<(SymbolOccurrence<'v>, &'v DecodedObject<'v>)> {
         self.items.iter().find_map(|item| {
             let mut occurrences = find_occurrences(item).into_iter();
-            let occurrence = occurrences.find(|occurrence| touches(occurrence.span, byte))?;
+            let occurrence =
+                occurrences.find(|occurrence| touches_cursor(occurrence.span, byte))?;
             Some((occurrence, *item))
         })
     }
 
     /// The profiles that define the entries an object can reference.
-    pub(super) fn definers(&self, item: &'v DecodedObject<'v>) -> Vec<&'v DecodedObject<'v>> {
+    pub(super) fn find_defining_profiles(
+        &self,
+        item: &'v DecodedObject<'v>,
+    ) -> Vec<&'v DecodedObject<'v>> {
         self.with_profile(item, |profile| {
             std::iter::once(profile.item)
                 .chain(profile.parent)
@@ -39,8 +43,12 @@ impl<'v> DocumentAnalysis<'v> {
     ) -> Vec<&'v DecodedObject<'v>> {
         let is_definer =
             |item: &DecodedObject<'_>| definers.iter().any(|definer| definer.is_same_object(item));
-        self.all()
-            .filter(|item| self.definers(item).into_iter().any(is_definer))
+        self.objects()
+            .filter(|item| {
+                self.find_defining_profiles(item)
+                    .into_iter()
+                    .any(is_definer)
+            })
             .collect()
     }
 
@@ -65,15 +73,15 @@ pub fn definitions(
     byte: u32,
     uris: &dyn DocumentUris,
 ) -> Vec<Location> {
-    let Some((occurrence, item)) = analysis.mention_at(byte) else {
+    let Some((occurrence, item)) = analysis.find_occurrence_at(byte) else {
         return Vec::new();
     };
     let uses = analysis.uses();
     let symbol = occurrence.resolved_symbol(item, &uses);
     let mut locations = Vec::new();
-    for item in analysis.definers(item) {
+    for item in analysis.find_defining_profiles(item) {
         let defines =
-            |occurrence: &SymbolOccurrence<'_>| occurrence.defines && occurrence.thing == symbol;
+            |occurrence: &SymbolOccurrence<'_>| occurrence.defines && occurrence.symbol == symbol;
         let occurrences = find_occurrences(item).into_iter().filter(defines);
         locations.extend(
             occurrences.filter_map(|occurrence| analysis.location(item.file, &occurrence, uris)),
@@ -91,13 +99,13 @@ pub fn references(
     declared: bool,
     uris: &dyn DocumentUris,
 ) -> Vec<Location> {
-    let Some((occurrence, item)) = analysis.mention_at(byte) else {
+    let Some((occurrence, item)) = analysis.find_occurrence_at(byte) else {
         return Vec::new();
     };
     let uses = analysis.uses();
     let (symbol, definers) = (
         occurrence.resolved_symbol(item, &uses),
-        analysis.definers(item),
+        analysis.find_defining_profiles(item),
     );
     let mut locations = Vec::new();
     for item in analysis.find_dependents(&definers) {
@@ -115,7 +123,7 @@ pub fn references(
 /// The occurrences in this file of the symbol at an offset.
 #[must_use]
 pub fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
-    let Some((occurrence, item)) = analysis.mention_at(byte) else {
+    let Some((occurrence, item)) = analysis.find_occurrence_at(byte) else {
         return Vec::new();
     };
     let uses = analysis.uses();

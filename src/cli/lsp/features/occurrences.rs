@@ -43,7 +43,7 @@ impl<'t> ProfileSymbol<'t> {
     }
 
     /// Converts an entry key.
-    pub(crate) fn of(key: EntryKey<'t>) -> Self {
+    pub(crate) fn from_key(key: EntryKey<'t>) -> Self {
         match key.what {
             EntryKind::KubernetesVersion => Self::KubernetesVersion(key.name),
             EntryKind::MachineImage => Self::Image(key.name),
@@ -78,7 +78,7 @@ impl<'t> ProfileSymbol<'t> {
 }
 
 /// The entry key of a symbol, if `cpcap uses` tracks that kind.
-pub(super) fn key(symbol: ProfileSymbol<'_>) -> Option<EntryKey<'_>> {
+pub(super) fn to_entry_key(symbol: ProfileSymbol<'_>) -> Option<EntryKey<'_>> {
     let (what, image, name) = match symbol {
         ProfileSymbol::KubernetesVersion(name) => (EntryKind::KubernetesVersion, "", name),
         ProfileSymbol::Image(name) => (EntryKind::MachineImage, "", name),
@@ -98,7 +98,7 @@ pub(super) fn key(symbol: ProfileSymbol<'_>) -> Option<EntryKey<'_>> {
 /// One occurrence of a symbol.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SymbolOccurrence<'t> {
-    pub thing: ProfileSymbol<'t>,
+    pub symbol: ProfileSymbol<'t>,
     pub span: Span,
     /// Whether this is the definition rather than a reference.
     pub defines: bool,
@@ -116,8 +116,9 @@ impl<'t> SymbolOccurrence<'t> {
     where
         't: 'u,
     {
-        let whole = key(self.thing).and_then(|key| uses.in_full.whole(item, key, self.pool));
-        match (self.thing, whole) {
+        let whole =
+            to_entry_key(self.symbol).and_then(|key| uses.in_full.whole(item, key, self.pool));
+        match (self.symbol, whole) {
             (ProfileSymbol::KubernetesVersion(_), Some(whole)) => {
                 ProfileSymbol::KubernetesVersion(whole.name)
             }
@@ -138,12 +139,14 @@ pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOcc
         pool: None,
         is_profile: item.object.kind != ObjectKind::Shoot,
         path: Vec::new(),
-        found: Vec::new(),
+        occurrences: Vec::new(),
     };
     let shape = root(item.object.kind.as_str()).map(Shape::Object);
-    collector.value(item.object.node, shape);
-    collector.found.sort_by_key(|occurrence| occurrence.span);
-    collector.found
+    collector.visit_node(item.object.node, shape);
+    collector
+        .occurrences
+        .sort_by_key(|occurrence| occurrence.span);
+    collector.occurrences
 }
 
 struct SymbolCollector<'t, 's> {
@@ -158,20 +161,20 @@ struct SymbolCollector<'t, 's> {
     is_profile: bool,
     /// The field names from the root to the current node.
     path: Vec<&'t str>,
-    found: Vec<SymbolOccurrence<'t>>,
+    occurrences: Vec<SymbolOccurrence<'t>>,
 }
 
 impl<'t> SymbolCollector<'t, '_> {
     fn record(&mut self, symbol: ProfileSymbol<'t>, node: NodeId, defines: bool) {
-        self.found.push(SymbolOccurrence {
-            thing: symbol,
+        self.occurrences.push(SymbolOccurrence {
+            symbol,
             span: self.tree.span(node),
             defines,
             pool: self.pool,
         });
     }
 
-    fn value(&mut self, node: NodeId, shape: Option<Shape>) {
+    fn visit_node(&mut self, node: NodeId, shape: Option<Shape>) {
         let tree = self.tree;
         // Aliases are skipped; their value is visited at the anchor.
         match (&tree.node(node).kind, shape) {
@@ -198,7 +201,7 @@ impl<'t> SymbolCollector<'t, '_> {
                         shape => Some(shape),
                     };
                     self.path.push(field.name);
-                    self.value(*value, shape);
+                    self.visit_node(*value, shape);
                     self.path.pop();
                 }
                 self.image = image;
@@ -215,7 +218,7 @@ impl<'t> SymbolCollector<'t, '_> {
                         self.capability = Some(name);
                     }
                     self.path.push("");
-                    self.value(*value, Some(*element));
+                    self.visit_node(*value, Some(*element));
                     self.path.pop();
                 }
             }
@@ -226,7 +229,7 @@ impl<'t> SymbolCollector<'t, '_> {
                     if is_pools {
                         self.pool = Some(index);
                     }
-                    self.value(*item, Some(*element));
+                    self.visit_node(*item, Some(*element));
                 }
                 self.pool = pool;
             }

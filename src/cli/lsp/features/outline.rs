@@ -4,7 +4,7 @@ use lsp_types::{
     DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
 };
 
-use super::positions::touches;
+use super::positions::touches_cursor;
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::ParsedFile;
 use crate::base::sanitize::escape_name;
@@ -33,7 +33,7 @@ pub fn symbols(analysis: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
                 .map_or_else(Vec::new, |spec| {
                     child_symbols(tree, spec.value, positions, 3)
                 });
-            symbol(
+            build_symbol(
                 name,
                 Some(item.object.kind.as_str()),
                 SymbolKind::CLASS,
@@ -62,7 +62,7 @@ fn child_symbols(
             .map(|(key, value)| {
                 let children = child_symbols(tree, *value, positions, depth - 1);
                 let span = tree.span(*key).to(tree.span(*value));
-                symbol(
+                build_symbol(
                     tree.key(*key),
                     None,
                     SymbolKind::FIELD,
@@ -82,14 +82,14 @@ fn child_symbols(
                 let children = child_symbols(tree, *item, positions, depth - 1);
                 let spans = (tree.span(*item), tree.span(entry.value));
                 let kind = SymbolKind::OBJECT;
-                Some(symbol(name, None, kind, spans, children, positions))
+                Some(build_symbol(name, None, kind, spans, children, positions))
             })
             .collect(),
         NodeKind::Scalar { .. } | NodeKind::Alias(_) => Vec::new(),
     }
 }
 
-fn symbol(
+fn build_symbol(
     name: &str,
     detail: Option<&str>,
     kind: SymbolKind,
@@ -181,8 +181,9 @@ pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<
             if let Some(document) = file.document_at(byte) {
                 let tree = &document.tree;
                 let enclosing = tree.ids().map(|id| tree.span(id));
-                let mut enclosing: Vec<Span> =
-                    enclosing.filter(|span| touches(*span, byte)).collect();
+                let mut enclosing: Vec<Span> = enclosing
+                    .filter(|span| touches_cursor(*span, byte))
+                    .collect();
                 enclosing.sort_by_key(|span| std::cmp::Reverse(span.len()));
                 spans.extend(enclosing);
                 spans.dedup();

@@ -6,10 +6,13 @@ use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue};
-use crate::ops::resolve::{ResolvedShoot, resolve_one};
+use crate::ops::resolve::{ResolvedShoot, resolve_single_shoot};
 
 /// The index and node of the enclosing worker pool.
-pub(super) fn pool(item: &DecodedObject<'_>, levels: &[EnclosingNode]) -> Option<(usize, NodeId)> {
+pub(super) fn find_pool(
+    item: &DecodedObject<'_>,
+    levels: &[EnclosingNode],
+) -> Option<(usize, NodeId)> {
     let index = levels.iter().position(|level| level.is_field("workers"))?;
     let pool = levels.get(index + 1)?.node;
     let items = item.document.tree.items(levels[index].node);
@@ -17,14 +20,14 @@ pub(super) fn pool(item: &DecodedObject<'_>, levels: &[EnclosingNode]) -> Option
 }
 
 /// The location of a worker pool's name.
-pub(super) fn name(item: &DecodedObject<'_>, pool: NodeId) -> Option<Span> {
+pub(super) fn find_name_span(item: &DecodedObject<'_>, pool: NodeId) -> Option<Span> {
     let tree = &item.document.tree;
     let name = tree.get(pool, "name")?.value;
     matches!(tree.value(name), NodeValue::String(_)).then(|| tree.span(name))
 }
 
 /// Resolves a Shoot's defaults and, if `validate` is set, its admission errors.
-pub(super) fn resolved<'v, T>(
+pub(super) fn with_resolved_shoot<'v, T>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     profile: &EffectiveProfile<'v>,
@@ -38,7 +41,7 @@ pub(super) fn resolved<'v, T>(
         .collect();
     let files: [&[&ParsedFile<'_>]; 2] = [&[analysis.file], &others];
     let files = validate.then_some(files);
-    resolve_one(
+    resolve_single_shoot(
         item,
         profile,
         analysis.sources,

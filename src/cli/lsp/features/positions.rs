@@ -5,7 +5,7 @@ use lsp_types::{Position, PositionEncodingKind, Range};
 use crate::base::source::{Source, Span};
 
 /// Whether a cursor at `byte` is inside `span` or at one of its ends.
-pub(super) fn touches(span: Span, byte: u32) -> bool {
+pub(super) fn touches_cursor(span: Span, byte: u32) -> bool {
     span.start <= byte && byte <= span.end
 }
 

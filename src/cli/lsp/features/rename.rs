@@ -55,10 +55,10 @@ impl std::error::Error for RenameError {}
 /// The range and current name of the symbol at an offset.
 #[must_use]
 pub fn renamable(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, String)> {
-    let (occurrence, _) = analysis.mention_at(byte)?;
+    let (occurrence, _) = analysis.find_occurrence_at(byte)?;
     Some((
         analysis.positions.range(occurrence.span),
-        occurrence.thing.name().to_owned(),
+        occurrence.symbol.name().to_owned(),
     ))
 }
 
@@ -72,8 +72,10 @@ pub fn rename(
     new: &str,
     uris: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
-    let (occurrence, item) = analysis.mention_at(byte).ok_or(RenameError::NoSymbol)?;
-    let (symbol, definers) = (occurrence.thing, analysis.definers(item));
+    let (occurrence, item) = analysis
+        .find_occurrence_at(byte)
+        .ok_or(RenameError::NoSymbol)?;
+    let (symbol, definers) = (occurrence.symbol, analysis.find_defining_profiles(item));
     if matches!(symbol, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
     }
@@ -99,13 +101,13 @@ pub fn rename(
     for item in analysis.find_dependents(&definers) {
         let is_definer = definers.iter().any(|definer| definer.is_same_object(item));
         for occurrence in find_occurrences(item) {
-            if occurrence.thing == renamed && occurrence.defines {
+            if occurrence.symbol == renamed && occurrence.defines {
                 return Err(RenameError::Duplicate {
                     profile: messages::describe_object(item),
                     name: messages::quoted(new),
                 });
             }
-            if occurrence.thing == symbol {
+            if occurrence.symbol == symbol {
                 let written = item.text.get(occurrence.span.range()).unwrap_or_default();
                 let text = quote_like(written, item.document.json, new);
                 let span = occurrence.span;
@@ -120,7 +122,10 @@ pub fn rename(
             }
         }
     }
-    let context_files = analysis.files.get(analysis.own..).unwrap_or_default();
+    let context_files = analysis
+        .files
+        .get(analysis.folder_file_count..)
+        .unwrap_or_default();
     if let Some(file) = context_files
         .iter()
         .find(|file| edits.contains_key(&file.file))
@@ -191,8 +196,8 @@ fn verify_rename(
     };
     let all_pairs = pairs(&all_files, &all);
     for (new, old) in &all_pairs {
-        let actual = describe(new, analysis, None);
-        let expected = describe(old, analysis, Some((symbol, new_name)));
+        let actual = list_symbols(new, analysis, None);
+        let expected = list_symbols(old, analysis, Some((symbol, new_name)));
         if actual != expected {
             return Err(RenameError::SideEffect(old.source.name().to_owned()));
         }
@@ -244,7 +249,7 @@ fn new_errors(
 }
 
 /// Lists the symbols of each object in a file for comparison, optionally after a simulated rename.
-fn describe(
+fn list_symbols(
     file: &ParsedFile<'_>,
     analysis: &DocumentAnalysis<'_>,
     renamed: Option<(ProfileSymbol<'_>, &str)>,
@@ -252,8 +257,8 @@ fn describe(
     let landscape = Manifests::with_preview([file], [], analysis.settings.preview).input;
     let symbols = |item| {
         let describe = |occurrence: SymbolOccurrence<'_>| {
-            let symbol = renamed.map_or(occurrence.thing, |(old, new)| {
-                occurrence.thing.renamed(old, new)
+            let symbol = renamed.map_or(occurrence.symbol, |(old, new)| {
+                occurrence.symbol.renamed(old, new)
             });
             (format!("{symbol:?}"), occurrence.defines)
         };

@@ -21,7 +21,7 @@ enum SnippetNode {
     /// Literal text.
     Text(String),
     /// A placeholder, with its default value and quote character.
-    Hole(String, &'static str),
+    Placeholder(String, &'static str),
     Map(Vec<(String, Self)>, Flow),
     List(Vec<Self>, Flow),
 }
@@ -40,7 +40,7 @@ enum SnippetKind {
 
 impl SnippetKind {
     /// Recognises a list by its field path.
-    fn of(path: &[&str]) -> Option<Self> {
+    fn from_path(path: &[&str]) -> Option<Self> {
         Some(match path {
             ["spec", "kubernetes", "versions"] => Self::KubernetesVersion,
             [.., "machineImages", "versions"] => Self::ImageVersion,
@@ -61,7 +61,7 @@ impl SnippetKind {
 }
 
 /// The snippet for a line that starts a new list item.
-pub(super) fn snippet<'v>(
+pub(super) fn build_snippet<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     line: &CursorLine<'_>,
@@ -71,8 +71,11 @@ pub(super) fn snippet<'v>(
         return None;
     }
     let path = context.field_path();
-    let kind = SnippetKind::of(&path)?;
-    let list = context.around.iter().rfind(|level| level.field.is_some())?;
+    let kind = SnippetKind::from_path(&path)?;
+    let list = context
+        .enclosing
+        .iter()
+        .rfind(|level| level.field.is_some())?;
     let tree = &item.document.tree;
     let is_map = |node: &&NodeId| matches!(tree.node(**node).kind, NodeKind::Mapping(pairs) if !pairs.is_empty());
     let siblings = tree.items(list.node).iter().filter(is_map);
@@ -88,15 +91,18 @@ pub(super) fn snippet<'v>(
         let builder = SnippetBuilder {
             item,
             profile: &profile.profile,
-            what: kind,
+            kind,
             in_config: path.contains(&"providerConfig"),
         };
-        template.map_or_else(|| builder.fresh(), |template| builder.entry(template))
+        template.map_or_else(
+            || builder.build_default_entry(),
+            |template| builder.copy_entry(template),
+        )
     })??;
     let layout = SourceLayout::for_object(item);
     // Editors add the current line's indentation to the following lines of a snippet.
-    let text = layout.block(&node.to_fragment(&mut Some(0)), line.column - line.dash);
-    let plain = layout.block(&node.to_fragment(&mut None), line.column);
+    let text = layout.render_block(&node.to_fragment(&mut Some(0)), line.column - line.dash);
+    let plain = layout.render_block(&node.to_fragment(&mut None), line.column);
     Some(EntrySnippet {
         label: kind.label(),
         text,
@@ -130,7 +136,7 @@ fn collect_entries(tree: &Tree<'_>, node: NodeId, path: &[&str], entries: &mut V
 struct SnippetBuilder<'c, 'v> {
     item: &'v DecodedObject<'v>,
     profile: &'c CloudProfile<'v>,
-    what: SnippetKind,
+    kind: SnippetKind,
     in_config: bool,
 }
 
@@ -139,9 +145,9 @@ impl SnippetBuilder<'_, '_> {
         &self.item.document.tree
     }
 
-    fn entry(&self, template: NodeId) -> Option<SnippetNode> {
-        if self.what == SnippetKind::Flavor && !self.in_config {
-            return Some(self.flavor(self.is_flow(template)));
+    fn copy_entry(&self, template: NodeId) -> Option<SnippetNode> {
+        if self.kind == SnippetKind::Flavor && !self.in_config {
+            return Some(self.build_flavor(self.is_flow(template)));
         }
         let NodeKind::Mapping(pairs) = self.tree().node(template).kind else {
             return None;
@@ -150,11 +156,11 @@ impl SnippetBuilder<'_, '_> {
         let is_left_out = |name| ["expirationDate", "lifecycle", "usable", "<<"].contains(&name);
         let pairs = pairs.iter().copied();
         let pairs = pairs.filter(|(key, _)| !is_left_out(self.tree().key(*key)));
-        self.map(template, pairs, |name, value| self.value(name, value))
+        self.copy_map(template, pairs, |name, value| self.copy_value(name, value))
     }
 
     /// Copies selected entries of a map, keeping its style.
-    fn map(
+    fn copy_map(
         &self,
         node: NodeId,
         pairs: impl Iterator<Item = (NodeId, NodeId)>,
@@ -168,21 +174,21 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// Copies a field's value, replacing scalars with placeholders where appropriate.
-    fn value(&self, name: &str, node: NodeId) -> Option<SnippetNode> {
+    fn copy_value(&self, name: &str, node: NodeId) -> Option<SnippetNode> {
         match &self.tree().node(node).kind {
-            NodeKind::Mapping(_) if self.what == SnippetKind::Flavor && name == "capabilities" => {
-                Some(self.flavor(self.is_flow(node)))
+            NodeKind::Mapping(_) if self.kind == SnippetKind::Flavor && name == "capabilities" => {
+                Some(self.build_flavor(self.is_flow(node)))
             }
-            _ if self.is_kept(name) => self.kept(node),
-            NodeKind::Scalar { .. } => Some(self.hole(name, node)),
+            _ if self.is_verbatim(name) => self.copy_verbatim(node),
+            NodeKind::Scalar { .. } => Some(self.build_placeholder(name, node)),
             NodeKind::Mapping(pairs) => {
                 let pairs = pairs.iter().copied();
-                self.map(node, pairs, |name, value| self.value(name, value))
+                self.copy_map(node, pairs, |name, value| self.copy_value(name, value))
             }
             NodeKind::Sequence(items) if name == "regions" && self.in_config => {
                 let first = items.first()?;
                 let regions = self.profile.regions.iter();
-                let regions = regions.map(|region| self.in_region(*region.name, *first));
+                let regions = regions.map(|region| self.copy_for_region(*region.name, *first));
                 let regions: Option<Vec<SnippetNode>> = regions.collect();
                 let regions = regions.filter(|regions| !regions.is_empty());
                 Some(SnippetNode::List(regions?, self.is_flow(node)))
@@ -190,7 +196,7 @@ impl SnippetBuilder<'_, '_> {
             NodeKind::Sequence(items) => {
                 let nodes: Option<Vec<SnippetNode>> = items
                     .iter()
-                    .map(|element| self.value(name, *element))
+                    .map(|element| self.copy_value(name, *element))
                     .collect();
                 Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
@@ -199,8 +205,8 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// Whether a field is copied verbatim.
-    fn is_kept(&self, name: &str) -> bool {
-        match self.what {
+    fn is_verbatim(&self, name: &str) -> bool {
+        match self.kind {
             SnippetKind::MachineType => false,
             _ if self.in_config => {
                 matches!(name, "capabilities" | "architecture" | "architectures")
@@ -210,17 +216,17 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// Copies a region entry for a different region.
-    fn in_region(&self, region: &str, template: NodeId) -> Option<SnippetNode> {
+    fn copy_for_region(&self, region: &str, template: NodeId) -> Option<SnippetNode> {
         let NodeKind::Mapping(pairs) = self.tree().node(template).kind else {
             return None;
         };
-        self.map(template, pairs.iter().copied(), |name, value| match name {
+        self.copy_map(template, pairs.iter().copied(), |name, value| match name {
             "name" => Some(SnippetNode::Text(quote_like("", false, region))),
-            name => self.value(name, value),
+            name => self.copy_value(name, value),
         })
     }
 
-    fn hole(&self, name: &str, node: NodeId) -> SnippetNode {
+    fn build_placeholder(&self, name: &str, node: NodeId) -> SnippetNode {
         let text = self.slice(node);
         let (inner, quote) = match text.as_bytes() {
             [b'"', .., b'"'] => (&text[1..text.len() - 1], "\""),
@@ -235,18 +241,20 @@ impl SnippetBuilder<'_, '_> {
             _ if inner.contains('\n') => "",
             _ => inner,
         };
-        SnippetNode::Hole(default.to_owned(), quote)
+        SnippetNode::Placeholder(default.to_owned(), quote)
     }
 
     /// Copies a value verbatim.
-    fn kept(&self, node: NodeId) -> Option<SnippetNode> {
+    fn copy_verbatim(&self, node: NodeId) -> Option<SnippetNode> {
         match &self.tree().node(node).kind {
-            NodeKind::Mapping(pairs) => {
-                self.map(node, pairs.iter().copied(), |_, value| self.kept(value))
-            }
+            NodeKind::Mapping(pairs) => self.copy_map(node, pairs.iter().copied(), |_, value| {
+                self.copy_verbatim(value)
+            }),
             NodeKind::Sequence(items) => {
-                let nodes: Option<Vec<SnippetNode>> =
-                    items.iter().map(|element| self.kept(*element)).collect();
+                let nodes: Option<Vec<SnippetNode>> = items
+                    .iter()
+                    .map(|element| self.copy_verbatim(*element))
+                    .collect();
                 Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
             NodeKind::Scalar { .. } => self.written(node).map(SnippetNode::Text),
@@ -270,7 +278,7 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// A flavor that lists every capability with all its values.
-    fn flavor(&self, flow: Flow) -> SnippetNode {
+    fn build_flavor(&self, flow: Flow) -> SnippetNode {
         let capability = |definition: &CapabilityDefinition<'_>| {
             let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
             let values = match *definition.name {
@@ -279,7 +287,7 @@ impl SnippetBuilder<'_, '_> {
                 _ => values.join(", "),
             };
             let name = quote_like("", false, *definition.name);
-            let values = vec![SnippetNode::Hole(values, "")];
+            let values = vec![SnippetNode::Placeholder(values, "")];
             (name, SnippetNode::List(values, true))
         };
         let definitions = self.profile.machine_capabilities.iter();
@@ -287,7 +295,7 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// A default entry, for lists with nothing to copy.
-    fn fresh(&self) -> Option<SnippetNode> {
+    fn build_default_entry(&self) -> Option<SnippetNode> {
         if self.in_config {
             return None;
         }
@@ -299,13 +307,13 @@ impl SnippetBuilder<'_, '_> {
             };
             (
                 name.to_owned(),
-                SnippetNode::Hole(default.to_owned(), quote),
+                SnippetNode::Placeholder(default.to_owned(), quote),
             )
         };
         let has_vocabulary = !self.profile.machine_capabilities.is_empty();
-        let mut entries = match self.what {
+        let mut entries = match self.kind {
             SnippetKind::KubernetesVersion | SnippetKind::ImageVersion => vec![hole("version", "")],
-            SnippetKind::Flavor => return has_vocabulary.then(|| self.flavor(false)),
+            SnippetKind::Flavor => return has_vocabulary.then(|| self.build_flavor(false)),
             SnippetKind::MachineType => vec![
                 hole("name", ""),
                 hole("cpu", "2"),
@@ -313,13 +321,13 @@ impl SnippetBuilder<'_, '_> {
                 hole("memory", "8Gi"),
             ],
         };
-        match self.what {
+        match self.kind {
             SnippetKind::ImageVersion if has_vocabulary => {
-                let flavors = SnippetNode::List(vec![self.flavor(false)], false);
+                let flavors = SnippetNode::List(vec![self.build_flavor(false)], false);
                 entries.push(("capabilityFlavors".to_owned(), flavors));
             }
             SnippetKind::MachineType if has_vocabulary => {
-                entries.push(("capabilities".to_owned(), self.flavor(false)));
+                entries.push(("capabilities".to_owned(), self.build_flavor(false)));
             }
             _ => {}
         }
@@ -333,17 +341,17 @@ impl SnippetNode {
         let is_snippet = placeholders.is_some();
         let literal = |text: &str| {
             if is_snippet {
-                escaped(text)
+                escape_snippet(text)
             } else {
                 text.to_owned()
             }
         };
         match self {
             Self::Text(text) => Fragment::Raw(literal(text)),
-            Self::Hole(default, quote) => Fragment::Raw(match placeholders {
+            Self::Placeholder(default, quote) => Fragment::Raw(match placeholders {
                 Some(number) => {
                     *number += 1;
-                    let default = escaped(default).replace('}', "\\}");
+                    let default = escape_snippet(default).replace('}', "\\}");
                     format!("{quote}${{{number}:{default}}}{quote}")
                 }
                 None => format!("{quote}{default}{quote}"),
@@ -362,6 +370,6 @@ impl SnippetNode {
 }
 
 /// Escapes snippet metacharacters.
-fn escaped(text: &str) -> String {
+fn escape_snippet(text: &str) -> String {
     text.replace('\\', "\\\\").replace('$', "\\$")
 }

@@ -19,7 +19,7 @@ use crate::gardener::shoot::validation::Extension;
 pub(super) type CompletionCandidate = (String, Option<String>);
 
 /// The capability names, if the cursor is in a capabilities map.
-pub(super) fn keys<'v>(
+pub(super) fn list_key_candidates<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     context: &CompletionContext<'_>,
@@ -40,7 +40,7 @@ pub(super) fn keys<'v>(
 }
 
 /// The candidate values for a key.
-pub(super) fn values<'v>(
+pub(super) fn list_value_candidates<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     context: &CompletionContext<'_>,
@@ -49,17 +49,17 @@ pub(super) fn values<'v>(
     let mut path = context.field_path();
     path.push(key);
     if path == ["spec", "cloudProfile", "name"] {
-        return profiles(analysis, item, context);
+        return list_profiles(analysis, item, context);
     }
     if path == ["spec", "networking", "type"] {
         let plugins = Extension::all().filter(|extension| extension.is_network());
-        return names(plugins.map(|extension| extension.name));
+        return to_candidates(plugins.map(|extension| extension.name));
     }
     if matches!(key, "apiVersion" | "kind")
-        && let Some(schema) = context.around.last().and_then(|level| level.field)
+        && let Some(schema) = context.enclosing.last().and_then(|level| level.field)
         && let Some((extension, section)) = find_shoot_config(item, schema.owner, schema.field.name)
     {
-        return names(
+        return to_candidates(
             extension
                 .schema(section)
                 .map(|_| extension.header_value(section, key))
@@ -81,22 +81,26 @@ pub(super) fn values<'v>(
                 return Vec::new();
             }
             match &path[..] {
-                [.., "machine", "type"] => machine_types(spec),
+                [.., "machine", "type"] => list_machine_types(spec),
                 [.., "machine", "image", "name"] => {
-                    names(spec.machine_images.iter().map(|image| *image.name))
+                    to_candidates(spec.machine_images.iter().map(|image| *image.name))
                 }
-                [.., "machine", "image", "version"] => versions(analysis, item, context, profile),
+                [.., "machine", "image", "version"] => {
+                    list_image_versions(analysis, item, context, profile)
+                }
                 ["spec", "kubernetes", "version"] | [.., "workers", "kubernetes", "version"] => {
                     rank_versions(analysis, spec.kubernetes_versions.iter().collect())
                 }
-                ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
+                ["spec", "region"] => to_candidates(spec.regions.iter().map(|region| *region.name)),
                 [.., "workers", "zones"] | [.., "controlPlaneConfig", "zone"] => {
                     let region = find_nested_string(item, item.object.node, ["spec", "region"]);
                     let regions = spec
                         .regions
                         .iter()
                         .filter(|entry| Some(*entry.name) == region);
-                    names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
+                    to_candidates(
+                        regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)),
+                    )
                 }
                 [.., "providerConfig", "serverGroup", "policy"] => {
                     let config = profile.terms().and_then(|webhook| webhook.part);
@@ -105,9 +109,9 @@ pub(super) fn values<'v>(
                             .field("serverGroupPolicies")
                             .list(|policy| *policy.string())
                     });
-                    names(policies.into_iter().flat_map(|policies| policies.value))
+                    to_candidates(policies.into_iter().flat_map(|policies| policies.value))
                 }
-                [.., "volume", "type"] => names(
+                [.., "volume", "type"] => to_candidates(
                     spec.volume_types
                         .iter()
                         .filter(|volume| *volume.usable != Some(false))
@@ -119,18 +123,18 @@ pub(super) fn values<'v>(
         .unwrap_or_default()
 }
 
-fn names<'a>(names: impl Iterator<Item = &'a str>) -> Vec<CompletionCandidate> {
+fn to_candidates<'a>(names: impl Iterator<Item = &'a str>) -> Vec<CompletionCandidate> {
     names.map(|name| (name.to_owned(), None)).collect()
 }
 
 /// The profiles that a Shoot can refer to.
-fn profiles(
+fn list_profiles(
     analysis: &DocumentAnalysis<'_>,
     item: &DecodedObject<'_>,
     context: &CompletionContext<'_>,
 ) -> Vec<CompletionCandidate> {
     let kind = context
-        .around
+        .enclosing
         .last()
         .and_then(|level| string_field(&item.document.tree, level.node, "kind"))
         .unwrap_or("CloudProfile");
@@ -140,7 +144,7 @@ fn profiles(
                 || *profile.object.meta.namespace == *item.object.meta.namespace)
     };
     let mut candidates: Vec<CompletionCandidate> = Vec::new();
-    for profile in analysis.all().filter(is_compatible) {
+    for profile in analysis.objects().filter(is_compatible) {
         let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
         match candidates.iter_mut().find(|(listed, _)| listed == name) {
             Some((_, Some(files))) => *files += &format!(", {file}"),
@@ -150,7 +154,7 @@ fn profiles(
     candidates
 }
 
-fn machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
+fn list_machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
     let usable = spec
         .machine_types
         .iter()
@@ -186,7 +190,7 @@ fn rank_versions(
 }
 
 /// The image versions that are compatible with a pool, best first.
-fn versions<'v>(
+fn list_image_versions<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     context: &CompletionContext<'_>,
@@ -195,7 +199,7 @@ fn versions<'v>(
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
-    let (tree, mut levels) = (&item.document.tree, context.around.iter());
+    let (tree, mut levels) = (&item.document.tree, context.enclosing.iter());
     let machine = levels.find(|level| level.is_field("machine"));
     let Some(machine) = machine.map(|level| level.node) else {
         return Vec::new();
@@ -248,7 +252,7 @@ fn find_nested_string<'t>(
 fn is_capabilities(context: &CompletionContext<'_>) -> bool {
     matches!(context.shape, Some(Shape::Map(_)))
         && context
-            .around
+            .enclosing
             .iter()
             .rev()
             .take(2)

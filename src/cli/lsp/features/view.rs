@@ -18,7 +18,7 @@ pub struct DocumentAnalysis<'v> {
     /// The folder's files, followed by the context files.
     pub(super) files: &'v [ParsedFile<'v>],
     /// The number of files that belong to the folder.
-    pub(super) own: usize,
+    pub(super) folder_file_count: usize,
     /// Converts positions in the document.
     pub positions: PositionConverter<'v>,
     /// The objects in the document.
@@ -48,7 +48,7 @@ pub fn analyze_document<T>(
     let analysis = DocumentAnalysis {
         file: files.iter().find(|parsed| parsed.file == file)?,
         files: &files,
-        own: inputs[0].len(),
+        folder_file_count: inputs[0].len(),
         positions: PositionConverter::new(sources.get(file), encoding),
         items: snapshot
             .input
@@ -98,7 +98,7 @@ impl<'v> DocumentAnalysis<'v> {
     }
 
     /// All objects of the folder and its context.
-    pub(super) fn all(&self) -> impl Iterator<Item = &'v DecodedObject<'v>> {
+    pub(super) fn objects(&self) -> impl Iterator<Item = &'v DecodedObject<'v>> {
         [self.snapshot.input, self.snapshot.context]
             .into_iter()
             .flat_map(Landscape::all)

@@ -195,7 +195,7 @@ fn describe_missing_setting(request: &ExportRequest, cwd: &Path) -> Option<Strin
         format!(
             "the export {} does not exist (`stored` at {setting}); use --live, or create it with \
              `{EXPORT_COMMAND}`",
-            inputs::name(path)
+            inputs::format_path(path)
         )
     })
 }

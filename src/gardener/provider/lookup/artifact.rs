@@ -142,7 +142,7 @@ impl<'t> Artifact<'t> {
 }
 
 /// Whether two lookup results are equivalent.
-pub(super) fn same_result(
+pub(super) fn is_same_result(
     a: &Result<Artifact<'_>, NoArtifact>,
     b: &Result<Artifact<'_>, NoArtifact>,
 ) -> bool {

@@ -47,7 +47,7 @@ pub struct Catalog<'a, 't> {
     images: BTreeMap<&'t str, Vec<EntriesByVersion<'a, 't>>>,
     machine_types: BTreeMap<&'t str, &'a MachineType<'t>>,
     /// The worker pool's requirements, if known.
-    demand: Option<WorkerRequirements>,
+    requirements: Option<WorkerRequirements>,
     /// Whether the lookup is for a bastion rather than a worker pool.
     is_for_bastion: bool,
 }
@@ -88,7 +88,7 @@ impl<'a, 't> Catalog<'a, 't> {
             layout,
             images,
             machine_types,
-            demand: None,
+            requirements: None,
             is_for_bastion: false,
         }
     }
@@ -118,7 +118,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Applies a worker pool's requirements to subsequent lookups.
     #[must_use]
     pub fn for_worker(mut self, demand: WorkerRequirements) -> Self {
-        self.demand = Some(demand);
+        self.requirements = Some(demand);
         self
     }
 
@@ -145,10 +145,10 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether image references are independent of the machine type.
     #[must_use]
     pub fn is_direct(&self) -> bool {
-        self.direct().is_some()
+        self.direct_lookup().is_some()
     }
 
-    fn direct(&self) -> Option<FindInEntry> {
+    fn direct_lookup(&self) -> Option<FindInEntry> {
         self.provider.lookup.direct.filter(|_| self.legacy)
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
-use crate::gardener::provider::lookup::artifact::same_result;
+use crate::gardener::provider::lookup::artifact::is_same_result;
 use crate::gardener::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
 
 /// A version's lookup candidates in several regions.
@@ -16,7 +16,7 @@ pub struct RegionalArtifacts<'c, 'a, 't, 'r> {
     version: &'c str,
     regions: Vec<&'r str>,
     /// Groups of equivalent regions. Empty if flavor selection does not apply.
-    alike: Vec<EquivalentRegions<'a, 't, 'r>>,
+    groups: Vec<EquivalentRegions<'a, 't, 'r>>,
 }
 
 /// Regions with equal flavors, so a machine type selects the same flavor in all of them.
@@ -83,7 +83,7 @@ impl<'a, 't> Catalog<'a, 't> {
             image,
             version,
             regions: regions.to_vec(),
-            alike,
+            groups: alike,
         }
     }
 
@@ -109,7 +109,7 @@ impl<'a, 't> Catalog<'a, 't> {
             let found = self.for_machine_type(image, version, region, machine_type, architecture);
             match groups
                 .iter_mut()
-                .find(|group| same_result(&group.found, &found))
+                .find(|group| is_same_result(&group.found, &found))
             {
                 Some(group) => group.regions.push(region),
                 None => groups.push(InRegions {
@@ -146,10 +146,13 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
             return;
         }
         let machine = self.catalog.machine_row(machine_type, architecture);
-        for alike in &self.alike {
-            let outcome = self.choose(alike, &machine);
+        for alike in &self.groups {
+            let outcome = self.select_flavor(alike, &machine);
             for (position, flavors) in alike.positions.iter().zip(&alike.flavors) {
-                visit(*position, self.settle(alike, flavors, &machine, &outcome));
+                visit(
+                    *position,
+                    self.resolve_outcome(alike, flavors, &machine, &outcome),
+                );
             }
         }
     }
@@ -158,7 +161,7 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     /// apply.
     #[must_use]
     pub fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
-        &self.alike
+        &self.groups
     }
 
     /// Resolves a machine type's image in the first region of a group.
@@ -173,11 +176,11 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         let Some(flavors) = alike.flavors.first() else {
             return Ok(());
         };
-        self.settle(alike, flavors, machine, &self.choose(alike, machine))
+        self.resolve_outcome(alike, flavors, machine, &self.select_flavor(alike, machine))
             .map(|_| ())
     }
 
-    fn choose(
+    fn select_flavor(
         &self,
         alike: &EquivalentRegions<'a, 't, 'r>,
         machine: &CapabilityRow<'t>,
@@ -189,7 +192,7 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         }
     }
 
-    fn settle<'o>(
+    fn resolve_outcome<'o>(
         &self,
         alike: &EquivalentRegions<'a, 't, 'r>,
         flavors: &'o Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>,
@@ -198,7 +201,9 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
         match flavors {
             Ok(flavors) if self.catalog.is_direct() => flavors.first().ok_or(NoArtifact::Elsewhere),
-            Ok(flavors) => self.catalog.settle(flavors, &alike.rows, machine, outcome),
+            Ok(flavors) => self
+                .catalog
+                .resolve_outcome(flavors, &alike.rows, machine, outcome),
             Err(error) => Err(error.clone()),
         }
     }

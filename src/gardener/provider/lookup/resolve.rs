@@ -43,7 +43,7 @@ impl<'a, 't> Catalog<'a, 't> {
         demand: WorkerRequirements,
     ) -> Result<Artifact<'t>, MissingArtifact> {
         let machine_type = self.machine_types.get(machine_type).copied();
-        let row = || Some(self.requested_row(machine_type?, architecture, Some(demand)));
+        let row = || Some(self.row_with_requirements(machine_type?, architecture, Some(demand)));
         self.resolve(image, version, region, architecture, row)
             .map_err(|error| MissingArtifact::new(error, self.provider))
     }
@@ -83,7 +83,7 @@ impl<'a, 't> Catalog<'a, 't> {
             .map_err(NoArtifact::Absent)?;
         let rows: Vec<_> = candidates.iter().map(|flavor| self.row(flavor)).collect();
         let outcome = choose_flavor(&self.layout, &machine, &rows);
-        let selected = self.settle(&candidates, &rows, &machine, &outcome)?;
+        let selected = self.resolve_outcome(&candidates, &rows, &machine, &outcome)?;
         Ok(self.artifact(selected))
     }
 
@@ -105,7 +105,7 @@ impl<'a, 't> Catalog<'a, 't> {
                 find(&entries, region, architecture)
             }
             LookupStrategy::Flavors => {
-                let direct = self.direct()?;
+                let direct = self.direct_lookup()?;
                 let mut entries = self.entries(image, version).flatten();
                 entries.find_map(|entry| direct(entry, region)).map(Ok)
             }
@@ -131,24 +131,28 @@ impl<'a, 't> Catalog<'a, 't> {
         machine_type: &MachineType<'t>,
         architecture: &'t str,
     ) -> CapabilityRow<'t> {
-        self.requested_row(machine_type, architecture, self.demand)
+        self.row_with_requirements(machine_type, architecture, self.requirements)
     }
 
     /// Encodes the capabilities that both a machine type and a worker pool allow.
-    fn requested_row(
+    fn row_with_requirements(
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
         demand: Option<WorkerRequirements>,
     ) -> CapabilityRow<'t> {
-        let row = self.own_row(machine_type, architecture);
+        let row = self.completed_row(machine_type, architecture);
         match demand {
             Some(demand) => row.common(&self.layout.machine_row(&demand.capabilities())),
             None => row,
         }
     }
 
-    fn own_row(&self, machine_type: &MachineType<'t>, architecture: &'t str) -> CapabilityRow<'t> {
+    fn completed_row(
+        &self,
+        machine_type: &MachineType<'t>,
+        architecture: &'t str,
+    ) -> CapabilityRow<'t> {
         let written = &machine_type.capabilities;
         if !self.provider.lookup.completes_machine_types
             || written
@@ -167,7 +171,7 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     /// Converts a selection result to the selected candidate or a lookup error.
-    pub(super) fn settle<'c>(
+    pub(super) fn resolve_outcome<'c>(
         &self,
         candidates: &'c [FlavorCandidate<'a, 't>],
         rows: &[CapabilityRow<'t>],

@@ -27,7 +27,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     shoots: Some(shoots::validate_shoot),
     settings: ProviderSettings {
-        in_text: control_plane_in_text,
+        in_text: locate_control_plane,
         ..ProviderSettings::NONE
     },
     ..Provider::BASE
@@ -35,7 +35,7 @@ pub(crate) static PROVIDER: Provider = Provider {
 
 /// Maps an error path to its control plane. The webhook omits `partitions` from its paths, so the
 /// remainder does not exist in the manifest.
-fn control_plane_in_text(path: &FieldPath) -> Vec<FieldPath> {
+fn locate_control_plane(path: &FieldPath) -> Vec<FieldPath> {
     let below = path.after(["spec", "providerConfig", "metalControlPlanes"]);
     match below.map_or(0, |below| below.len().saturating_sub(1)) {
         0 => Vec::new(),
@@ -44,7 +44,7 @@ fn control_plane_in_text(path: &FieldPath) -> Vec<FieldPath> {
 }
 
 /// The maximum number of DNS servers.
-const MOST_DNS_SERVERS: usize = 3;
+const MAX_DNS_SERVERS: usize = 3;
 /// The classifications of firewall controller versions, sorted.
 const CLASSIFICATIONS: &[&str] = &["deprecated", "preview", "supported"];
 
@@ -57,9 +57,9 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
         .map(|zone| *zone.name)
         .collect();
     let Some(config) = mapping.part else { return };
-    control_planes(config, |_, plane, path| {
-        controller_versions(plane.field("firewallControllerVersions"), path, errors);
-        partitions(plane, path, |name, partition, isolation| {
+    visit_control_planes(config, |_, plane, path| {
+        validate_controller_versions(plane.field("firewallControllerVersions"), path, errors);
+        visit_partitions(plane, path, |name, partition, isolation| {
             if !zones.contains(*name) {
                 let kind = WebhookErrorKind::NotAZone {
                     partition: *name,
@@ -68,14 +68,17 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
                 errors.add(path, name.span, kind);
             }
             if partition.field("networkIsolation").is_set() {
-                self::isolation(partition.field("networkIsolation"), isolation, errors);
+                self::validate_isolation(partition.field("networkIsolation"), isolation, errors);
             }
         });
     });
 }
 
 /// Visits each control plane with its name and path.
-fn control_planes<'t>(config: Cursor<'t>, mut visit: impl FnMut(&'t str, Cursor<'t>, &Path<'_>)) {
+fn visit_control_planes<'t>(
+    config: Cursor<'t>,
+    mut visit: impl FnMut(&'t str, Cursor<'t>, &Path<'_>),
+) {
     let path = PROVIDER_CONFIG.field("metalControlPlanes");
     let planes = config.field("metalControlPlanes");
     for (name, plane) in planes.map(|name, plane| (*name, plane)).value {
@@ -84,7 +87,7 @@ fn control_planes<'t>(config: Cursor<'t>, mut visit: impl FnMut(&'t str, Cursor<
 }
 
 /// Visits each partition with its name and its network isolation path, which omits `partitions`.
-fn partitions<'t>(
+fn visit_partitions<'t>(
     plane: Cursor<'t>,
     path: &Path<'_>,
     mut visit: impl FnMut(Spanned<&'t str>, Cursor<'t>, &Path<'_>),
@@ -96,7 +99,11 @@ fn partitions<'t>(
     }
 }
 
-fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_controller_versions<'t>(
+    versions: Cursor<'t>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
     let mut seen = BTreeSet::new();
     for entry in versions.list(|entry| entry).iter() {
         let (version, classification) = (
@@ -160,10 +167,10 @@ fn validate_addresses<'t>(
     list.len()
 }
 
-fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let count = validate_addresses(isolation, "dnsServers", ValueFormat::Ip, path, errors);
-    if count > MOST_DNS_SERVERS {
-        let (list, limit) = ("dnsServers", MOST_DNS_SERVERS);
+    if count > MAX_DNS_SERVERS {
+        let (list, limit) = ("dnsServers", MAX_DNS_SERVERS);
         let kind = WebhookErrorKind::TooMany { list, limit, count };
         errors.add(&path.field(list), isolation.field(list).at(), kind);
     }
@@ -175,11 +182,11 @@ fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErr
     }
     let mirrors = read_required_list(isolation, "registryMirrors", path, errors);
     for (index, entry) in mirrors.into_iter().enumerate() {
-        mirror(entry, &path.field("registryMirrors").index(index), errors);
+        validate_mirror(entry, &path.field("registryMirrors").index(index), errors);
     }
 }
 
-fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let [name, endpoint, ip] = ["name", "endpoint", "ip"].map(|field| mirror.field(field).string());
     if name.is_empty() {
         let kind = WebhookErrorKind::Empty("name");
@@ -214,9 +221,9 @@ fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t
 /// Checks that isolated partitions keep their isolation and DNS servers. Removed partitions are not
 /// checked.
 fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
-    control_planes(old, |plane, old, path| {
+    visit_control_planes(old, |plane, old, path| {
         let new = new.field("metalControlPlanes").field(plane);
-        partitions(old, path, |partition, old, path| {
+        visit_partitions(old, path, |partition, old, path| {
             let new = new.field("partitions").field(*partition);
             let [old, isolation] = [old, new].map(|partition| partition.field("networkIsolation"));
             if !old.is_set() || new.node().is_none() {

@@ -178,7 +178,7 @@ pub(crate) fn check_pools<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    request.pools(|index, worker, path| {
+    request.visit_pools(|index, worker, path| {
         if let Some(image) = worker
             .image
             .filter(|image| !image.name.is_empty() && !request.is_merged)

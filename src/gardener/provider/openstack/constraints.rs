@@ -25,24 +25,24 @@ pub(crate) fn validate<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let constraints = config.field("constraints");
     let floating_pools = constraints.field("floatingPools").list(|pool| pool);
     errors.require_list(&POOLS, &floating_pools, "floatingPools");
-    pools(config, errors);
+    validate_pools(config, errors);
     for (index, pool) in floating_pools.iter().enumerate() {
         let (path, field) = (POOLS.index(index), "loadBalancerClasses");
-        classes(pool.field(field), &path.field(field), errors);
+        validate_classes(pool.field(field), &path.field(field), errors);
     }
-    providers(constraints, errors);
+    validate_providers(constraints, errors);
 }
 
 /// Validates the floating pools, excluding their load balancer classes. The list may be empty.
-pub(crate) fn pools<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+pub(crate) fn validate_pools<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let mut seen = BTreeMap::new();
     let pools = config.field("constraints").field("floatingPools");
     for (index, pool) in pools.list(|pool| pool).iter().enumerate() {
         let path = POOLS.index(index);
         let name = pool.field("name").string();
         errors.require_name(&path, name, "floating pool");
-        let region = filled(*pool, "region", &path, errors);
-        let domain = filled(*pool, "domain", &path, errors);
+        let region = forbid_empty(*pool, "region", &path, errors);
+        let domain = forbid_empty(*pool, "domain", &path, errors);
         if region.is_some() || domain.is_some() {
             let key = (*name, domain.unwrap_or("*"), region.unwrap_or("*"));
             errors.require_unique(&path.field("name"), name, key, &mut seen);
@@ -50,7 +50,7 @@ pub(crate) fn pools<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     }
 }
 
-fn providers<'t>(constraints: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+fn validate_providers<'t>(constraints: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let providers = constraints
         .field("loadBalancerProviders")
         .list(|provider| provider);
@@ -60,14 +60,14 @@ fn providers<'t>(constraints: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
         let path = PROVIDERS.index(index);
         let name = provider.field("name").string();
         errors.require_name(&path, name, "load balancer provider");
-        if let Some(region) = filled(*provider, "region", &path, errors) {
+        if let Some(region) = forbid_empty(*provider, "region", &path, errors) {
             errors.require_unique(&path, name, (*name, region), &mut seen);
         }
     }
 }
 
 /// Checks that an optional field is not empty if set.
-pub(super) fn filled<'t>(
+pub(super) fn forbid_empty<'t>(
     parent: Cursor<'t>,
     field: &'static str,
     path: &Path<'_>,
@@ -81,13 +81,13 @@ pub(super) fn filled<'t>(
     text.value
 }
 
-fn classes<'t>(list: Cursor<'t>, list_path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_classes<'t>(list: Cursor<'t>, list_path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let mut names = BTreeMap::new();
     let mut defaults = [None; DEFAULTS.len()];
     for (index, entry) in list.list(|entry| entry).iter().enumerate() {
         let path = list_path.index(index);
         let name = entry.field("name").string();
-        class(*entry, name, &path, errors);
+        validate_class(*entry, name, &path, errors);
         errors.require_unique(&path.field("name"), name, *name, &mut names);
         let purpose = entry.field("purpose").string();
         for (role, first_span) in DEFAULTS.into_iter().zip(&mut defaults) {
@@ -106,7 +106,7 @@ fn classes<'t>(list: Cursor<'t>, list_path: &Path<'_>, errors: &mut WebhookError
     }
 }
 
-fn class<'t>(
+fn validate_class<'t>(
     class: Cursor<'t>,
     name: Spanned<&'t str>,
     path: &Path<'_>,
@@ -137,7 +137,7 @@ fn class<'t>(
         }
     }
     for (field, text) in [("name", name)].into_iter().chain(by_name).chain(by_tags) {
-        class_text(field, text, &path.field(field), errors);
+        validate_class_text(field, text, &path.field(field), errors);
     }
     let fields: &[&str] = match (by_id.is_some(), by_name.is_some(), by_tags.is_some()) {
         (true, true, true) => &[
@@ -155,7 +155,7 @@ fn class<'t>(
     }
 }
 
-fn class_text<'t>(
+fn validate_class_text<'t>(
     field: &'static str,
     text: Spanned<&'t str>,
     path: &Path<'_>,

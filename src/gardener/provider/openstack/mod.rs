@@ -28,16 +28,16 @@ use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema, worker_status};
-use settings::keystone_in_text;
+use settings::locate_keystone;
 
-pub(crate) use constraints::pools;
-pub(crate) use settings::settings;
+pub(crate) use constraints::validate_pools;
+pub(crate) use settings::validate_settings;
 
 /// The settings shared with stackit.
 pub(crate) const SETTINGS: ProviderSettings = ProviderSettings {
     of_regions: &[],
     patterns: Some(&["constraints", "floatingPools"]),
-    in_text: keystone_in_text,
+    in_text: locate_keystone,
 };
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -55,11 +55,11 @@ pub(crate) static PROVIDER: Provider = Provider {
     fields: FIELDS,
     validate,
     validate_child: Some(|child, errors| {
-        only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], errors);
+        allow_only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], errors);
         REGIONAL.validate_child(child, errors);
     }),
     merge: VersionMergeStrategy::ByVersion,
-    derive: Some(derived),
+    derive: Some(derive_flavors),
     shoots: Some(shoots::validate_shoot),
     settings: ProviderSettings {
         of_regions: &[OfRegions {
@@ -70,7 +70,7 @@ pub(crate) static PROVIDER: Provider = Provider {
         }],
         ..SETTINGS
     },
-    lookup: ArtifactLookup::by_flavor(candidates),
+    lookup: ArtifactLookup::by_flavor(add_candidates),
     ..Provider::BASE
 };
 
@@ -93,8 +93,8 @@ pub(crate) static REGIONAL: RegionalProvider = RegionalProvider {
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if let Some(config) = mapping.part {
         constraints::validate(config, errors);
-        settings::some_keystone(config, errors);
-        settings(config, errors);
+        settings::require_keystone(config, errors);
+        validate_settings(config, errors);
     }
     validate_images(mapping, errors);
 }
@@ -106,7 +106,7 @@ pub(crate) fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut W
 
 fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     for architecture in core.version.architectures.iter() {
-        mapping::known_architecture(*architecture, &path.field("architectures"), errors);
+        mapping::validate_architecture(*architecture, &path.field("architectures"), errors);
         let Some(entry) = core.last_entry() else {
             core.unmapped(path, errors);
             continue;
@@ -119,7 +119,7 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut 
 }
 
 /// Checks that a child's `providerConfig` sets only images and the explicitly allowed fields.
-pub(crate) fn only_images<'t>(
+pub(crate) fn allow_only_images<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     schema_type: &'static Type,
     allowed: &'static [&'static str],
@@ -145,13 +145,13 @@ pub(crate) fn only_images<'t>(
 }
 
 /// Derives flavors from the last entry. An entry in neither format clears the version's flavors.
-pub(crate) fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+pub(crate) fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let entry = entries.last()?;
     Some(regional::derive_flavors(entry).unwrap_or_default())
 }
 
 /// Collects an entry's candidates for a region, including the global image name.
-pub(crate) fn candidates<'a, 't>(
+pub(crate) fn add_candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
     candidates: &mut Vec<FlavorCandidate<'a, 't>>,

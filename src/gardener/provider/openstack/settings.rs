@@ -10,12 +10,12 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::pem;
 use crate::gardener::provider::PROVIDER_CONFIG;
 use crate::gardener::provider::fault::{MissingProviderField, ValueFormat, WebhookErrors};
-use crate::gardener::provider::openstack::constraints::filled;
+use crate::gardener::provider::openstack::constraints::forbid_empty;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
 
 /// Maps a misspelled error path to the actual fields. Returns an empty list for other paths.
-pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
+pub(super) fn locate_keystone(path: &FieldPath) -> Vec<FieldPath> {
     let steps = path.steps();
     let misspelled = steps.iter().enumerate().find_map(|(index, step)| {
         let suffix = step.name()?.strip_prefix("keyStoneURL")?;
@@ -38,7 +38,7 @@ pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
 }
 
 /// Checks that at least one Keystone URL is set.
-pub(crate) fn some_keystone<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+pub(crate) fn require_keystone<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let url = config.field("keystoneURL").string();
     if url.is_empty() && config.field("keystoneURLs").list(|_| ()).is_empty() {
         let missing = MissingProviderField::Value("keystoneURL");
@@ -46,15 +46,15 @@ pub(crate) fn some_keystone<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'
     }
 }
 
-pub(crate) fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
-    certificate(config.field("keystoneCACert"), &PROVIDER_CONFIG, errors);
+pub(crate) fn validate_settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    validate_certificate(config.field("keystoneCACert"), &PROVIDER_CONFIG, errors);
     let mut regions = BTreeMap::new();
     let keystones = config.field("keystoneURLs").list(|keystone| keystone);
     for (index, keystone) in keystones.iter().enumerate() {
         let path = KEYSTONES.index(index);
         errors.require_string(&path, *keystone, "region");
         errors.require_string(&path, *keystone, "url");
-        certificate(keystone.field("caCert"), &path, errors);
+        validate_certificate(keystone.field("caCert"), &path, errors);
         let region = keystone.field("region").string();
         errors.require_unique(&path.field("region"), region, *region, &mut regions);
     }
@@ -65,7 +65,7 @@ pub(crate) fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
             errors.add_malformed(&path.index(index), *address, ValueFormat::Ip);
         }
     }
-    filled(config, "dhcpDomain", &PROVIDER_CONFIG, errors);
+    forbid_empty(config, "dhcpDomain", &PROVIDER_CONFIG, errors);
     let path = PROVIDER_CONFIG.field("serverGroupPolicies");
     let policies = config.field("serverGroupPolicies").list(Cursor::string);
     for (index, policy) in policies.iter().enumerate() {
@@ -77,7 +77,7 @@ pub(crate) fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
 }
 
 /// Validates a certificate of the object at `path`, unless it is unset or empty.
-fn certificate<'t>(field: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+fn validate_certificate<'t>(field: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let text = field.string();
     if !text.is_empty() && pem::first_certificate(*text).is_err() {
         errors.add_malformed(&path.field("caCert"), text, ValueFormat::Certificate);

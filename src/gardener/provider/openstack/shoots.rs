@@ -36,11 +36,15 @@ pub(crate) fn validate_shoot<'t>(
     let constraints = profile_config.field("constraints");
     let new = &request.shoot.provider;
     let old = request.old.map(|old| &old.provider);
-    if let Some(config) = decoded(new.infrastructure_config.as_deref(), "InfrastructureConfig") {
+    if let Some(config) =
+        decodable_config(new.infrastructure_config.as_deref(), "InfrastructureConfig")
+    {
         let old = old.and_then(|old| Some(old.infrastructure_config.as_ref()?.whole));
         check_floating_pool(request, (config, old), constraints, errors);
     }
-    if let Some(config) = decoded(new.control_plane_config.as_deref(), "ControlPlaneConfig") {
+    if let Some(config) =
+        decodable_config(new.control_plane_config.as_deref(), "ControlPlaneConfig")
+    {
         let old = old.and_then(|old| Some(old.control_plane_config.as_ref()?.whole));
         check_load_balancer_provider(request, (config, old), constraints, errors);
         check_load_balancer_classes(request, (config, old), constraints, errors);
@@ -48,18 +52,24 @@ pub(crate) fn validate_shoot<'t>(
     let policies = profile_config
         .field("serverGroupPolicies")
         .list(|policy| *policy.string());
-    request.pools(|index, worker, path| check_server_group(index, worker, path, &policies, errors));
+    request.visit_pools(|index, worker, path| {
+        check_server_group(index, worker, path, &policies, errors);
+    });
 }
 
 /// Returns a Shoot's provider config if the webhook decodes it as `kind`.
-fn decoded<'t>(config: Option<&ProviderConfig<'t>>, kind: &str) -> Option<Cursor<'t>> {
+fn decodable_config<'t>(config: Option<&ProviderConfig<'t>>, kind: &str) -> Option<Cursor<'t>> {
     let config = config?;
     (*config.api_version == PROVIDER.api_version && *config.whole.field("kind").string() == kind)
         .then_some(config.whole)
 }
 
 /// Returns a field unless the update leaves it unchanged.
-fn changed<'t>(parent: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Option<Cursor<'t>> {
+fn changed_field<'t>(
+    parent: Cursor<'t>,
+    old: Option<Cursor<'t>>,
+    field: &str,
+) -> Option<Cursor<'t>> {
     let value = parent.field(field);
     (!old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
 }
@@ -95,7 +105,7 @@ fn check_floating_pool<'t>(
     constraints: Cursor<'t>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    let Some(name) = changed(config, old, "floatingPoolName").and_then(decoded_string) else {
+    let Some(name) = changed_field(config, old, "floatingPoolName").and_then(decoded_string) else {
         return;
     };
     if let Some(kind) = find_pool_error(request, name, constraints) {
@@ -111,7 +121,8 @@ fn check_load_balancer_provider<'t>(
     constraints: Cursor<'t>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    let Some(name) = changed(config, old, "loadBalancerProvider").and_then(decoded_string) else {
+    let Some(name) = changed_field(config, old, "loadBalancerProvider").and_then(decoded_string)
+    else {
         return;
     };
     let providers = constraints
@@ -149,7 +160,7 @@ fn check_load_balancer_classes<'t>(
     constraints: Cursor<'t>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    let Some(classes) = changed(config, old, "loadBalancerClasses") else {
+    let Some(classes) = changed_field(config, old, "loadBalancerClasses") else {
         return;
     };
     let classes = classes.list(|class| class);

@@ -41,7 +41,7 @@ impl<'a> PoolAdmission<'_, 'a> {
                 .answer_for(
                     catalog.machine_at(machine),
                     catalog.version_at(version),
-                    self.demand(),
+                    self.requirements(),
                 )
                 .compatible
         {
@@ -65,7 +65,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         let Some(image) = self.worker.image else {
             return;
         };
-        if self.same_architecture() && self.same_image() {
+        if self.has_same_architecture() && self.has_same_image() {
             return;
         }
         let catalog = self.context.catalog;
@@ -109,17 +109,17 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 
     /// The worker capabilities (a preview feature) that the pool requests.
-    fn demand(self) -> WorkerRequirements {
+    fn requirements(self) -> WorkerRequirements {
         WorkerRequirements::of(self.worker, *self.shoot.provider.provider_type)
     }
 
     /// Whether the image is unchanged.
-    fn same_image(self) -> bool {
+    fn has_same_image(self) -> bool {
         let same = |old: &Worker<'_>| match (self.worker.image, old.image) {
             (Some(new), Some(old_image)) => {
                 *new.name == *old_image.name
                     && *new.version == *old_image.version
-                    && same_config(
+                    && is_same_config(
                         self.worker.image_config.as_deref(),
                         old.image_config.as_deref(),
                     )
@@ -207,11 +207,11 @@ impl<'a> PoolAdmission<'_, 'a> {
         path: &Path<'_>,
         errors: &mut ShootErrors<'a>,
     ) {
-        if self.same_image()
+        if self.has_same_image()
             && self
                 .old
                 .and_then(|old| old.cri.as_ref())
-                .is_some_and(|old| same_cri(cri, old))
+                .is_some_and(|old| is_same_cri(cri, old))
         {
             return;
         }
@@ -246,17 +246,17 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 }
 
-fn same_cri(new: &WorkerCri<'_>, old: &WorkerCri<'_>) -> bool {
+fn is_same_cri(new: &WorkerCri<'_>, old: &WorkerCri<'_>) -> bool {
     let (runtimes, old_runtimes) = (&new.container_runtimes, &old.container_runtimes);
     *new.name == *old.name
         && runtimes.len() == old_runtimes.len()
         && runtimes.iter().zip(old_runtimes.iter()).all(|(new, old)| {
             *new.runtime_type == *old.runtime_type
-                && same_config(new.provider_config.as_ref(), old.provider_config.as_ref())
+                && is_same_config(new.provider_config.as_ref(), old.provider_config.as_ref())
         })
 }
 
-fn same_config(new: Option<&ProviderConfig<'_>>, old: Option<&ProviderConfig<'_>>) -> bool {
+fn is_same_config(new: Option<&ProviderConfig<'_>>, old: Option<&ProviderConfig<'_>>) -> bool {
     match (new, old) {
         (Some(new), Some(old)) => new.whole.same_as(old.whole),
         (None, None) => true,

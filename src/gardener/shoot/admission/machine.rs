@@ -23,8 +23,8 @@ impl<'a> PoolAdmission<'_, 'a> {
             EnumeratedField::Architecture,
             ARCHITECTURES,
         );
-        let is_known = self.knows_architecture();
-        if is_known && !self.same_machine_type() {
+        let is_known = self.has_known_architecture();
+        if is_known && !self.has_same_machine_type() {
             self.validate_machine_type(&machine, errors);
         }
         if errors.list.len() == before {
@@ -35,7 +35,7 @@ impl<'a> PoolAdmission<'_, 'a> {
             return;
         }
         errors.defer(|later| {
-            if !is_known && !self.same_machine_type() {
+            if !is_known && !self.has_same_machine_type() {
                 self.validate_machine_type(&machine, later);
             }
             let before = later.list.len();
@@ -47,14 +47,14 @@ impl<'a> PoolAdmission<'_, 'a> {
         });
     }
 
-    fn knows_architecture(self) -> bool {
+    fn has_known_architecture(self) -> bool {
         ARCHITECTURES.contains(&*self.architecture())
     }
 
     /// Whether the architecture itself may be the mistake, so that the image should not be blamed.
     fn is_architecture_suspect(self) -> bool {
         let machine = self.context.catalog.find_machine(*self.worker.machine_type);
-        !self.knows_architecture()
+        !self.has_known_architecture()
             || machine.is_none_or(|machine| machine.architecture != Some(*self.architecture()))
     }
 
@@ -66,13 +66,13 @@ impl<'a> PoolAdmission<'_, 'a> {
         )
     }
 
-    pub(super) fn same_architecture(self) -> bool {
+    pub(super) fn has_same_architecture(self) -> bool {
         self.old
             .is_some_and(|old| *old.architecture == *self.worker.architecture)
     }
 
-    fn same_machine_type(self) -> bool {
-        self.same_architecture()
+    fn has_same_machine_type(self) -> bool {
+        self.has_same_architecture()
             && self
                 .old
                 .is_some_and(|old| *old.machine_type == *self.worker.machine_type)
@@ -116,7 +116,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         let machine = catalog.machine_at(at);
         let (machine_type, pool) = (machine.machine_type, *self.architecture());
         let mut causes = Vec::new();
-        if self.knows_architecture() && machine.architecture != Some(pool) {
+        if self.has_known_architecture() && machine.architecture != Some(pool) {
             let written = machine_type
                 .capabilities
                 .iter()

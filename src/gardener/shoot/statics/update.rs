@@ -31,8 +31,8 @@ pub(super) fn validate<'a>(
         let step = KubernetesVersionChange {
             new: shoot.kubernetes_version,
             old: *old.kubernetes_version,
-            skip: false,
-            follows: false,
+            may_skip_minor: false,
+            is_inherited: false,
         };
         step.validate(&KUBERNETES.field("version"), errors);
     }
@@ -231,8 +231,8 @@ fn validate_pool_version_change<'a>(
     let step = KubernetesVersionChange {
         new,
         old,
-        skip: !worker.is_in_place(),
-        follows: own.is_none(),
+        may_skip_minor: !worker.is_in_place(),
+        is_inherited: own.is_none(),
     };
     if context.is_defaulted || is_step_known(old, *new) {
         step.validate(&path.field("kubernetes").field("version"), errors);
@@ -270,9 +270,9 @@ struct KubernetesVersionChange<'a> {
     new: Spanned<&'a str>,
     old: &'a str,
     /// Whether minor versions may be skipped.
-    skip: bool,
+    may_skip_minor: bool,
     /// Whether the version is inherited from the control plane.
-    follows: bool,
+    is_inherited: bool,
 }
 
 impl<'a> KubernetesVersionChange<'a> {
@@ -280,7 +280,7 @@ impl<'a> KubernetesVersionChange<'a> {
         let reason = |down| ShootErrorReason::KubernetesStep {
             old: self.old,
             down,
-            follows: self.follows,
+            follows: self.is_inherited,
         };
         let mut unreadable =
             || errors.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion);
@@ -292,7 +292,7 @@ impl<'a> KubernetesVersionChange<'a> {
             Some(false) => {}
             None => unreadable(),
         }
-        if self.skip {
+        if self.may_skip_minor {
             return;
         }
         let Some(number) = Version::parse(self.old) else {

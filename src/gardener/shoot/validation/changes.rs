@@ -83,7 +83,7 @@ pub(super) fn is_spec_changed(context: &ValidationContext<'_, '_>) -> bool {
 
 /// Compares two sections, except for the fields that [`completed_fields_differ`] covers.
 pub(super) fn is_section_changed(new: ShootField<'_>, old: ShootField<'_>) -> bool {
-    differs("", &new.to_json(), &old.to_json())
+    is_value_changed("", &new.to_json(), &old.to_json())
 }
 
 pub(super) fn completed_fields_differ<'a>(new: &Worker<'a>, old: &Worker<'a>) -> bool {
@@ -99,7 +99,7 @@ pub(super) fn completed_fields_differ<'a>(new: &Worker<'a>, old: &Worker<'a>) ->
     completed(new) != completed(old)
 }
 
-fn differs(path: &str, new: &Json, old: &Json) -> bool {
+fn is_value_changed(path: &str, new: &Json, old: &Json) -> bool {
     let is_listed = |suffixes: &[&str]| suffixes.iter().any(|suffix| path.ends_with(suffix));
     if new == old || is_listed(COMPLETED) || new.is_null() && is_listed(POPULATED) {
         return false;
@@ -114,14 +114,14 @@ fn differs(path: &str, new: &Json, old: &Json) -> bool {
                 .filter(|(key, _)| new.get(key).is_none());
             new_keys
                 .chain(removed_keys)
-                .any(|(key, _)| differs(&format!("{path}.{key}"), &new[key], &old[key]))
+                .any(|(key, _)| is_value_changed(&format!("{path}.{key}"), &new[key], &old[key]))
         }
         (Json::Array(new), Json::Array(old)) => {
             new.len() != old.len()
                 || new
                     .iter()
                     .zip(old)
-                    .any(|(new, old)| differs(path, new, old))
+                    .any(|(new, old)| is_value_changed(path, new, old))
         }
         (Json::Null, value) | (value, Json::Null) => {
             let value = value.to_string();

@@ -310,7 +310,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     }
 
     /// Whether the status is known. That of a new Shoot is known to be empty.
-    pub(crate) fn knows_status(&self) -> bool {
+    pub(crate) fn is_status_known(&self) -> bool {
         self.request.is_create || self.status.is_some()
     }
 
@@ -334,7 +334,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             self.status_text("lastOperation.type"),
             self.status_text("lastOperation.state"),
         );
-        !self.knows_status()
+        !self.is_status_known()
             || matches!(
                 operation,
                 ("Reconcile", _) | ("Create" | "Restore", "Succeeded")

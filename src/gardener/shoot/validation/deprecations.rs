@@ -235,8 +235,8 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
             && let Some(Some(constraint)) = profile.constraint(index)
             && Version::parse(*shoot.defaulted.kubernetes_version)
                 .is_some_and(|current| constraint.check(&current))
-            && offered_patches(context, target).next().is_some()
-            && !offered_patches(context, target).any(|version| constraint.check(&version))
+            && list_patch_versions(context, target).next().is_some()
+            && !list_patch_versions(context, target).any(|version| constraint.check(&version))
         {
             pool.get("machine.image")
                 .flag(
@@ -251,8 +251,8 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
         .version
         .minor
         .filter(|_| is_explicit && context.profile.is_some())
-        && let Some(missing) =
-            (current + 1..=target).find(|minor| offered_patches(context, *minor).next().is_none())
+        && let Some(missing) = (current + 1..=target)
+            .find(|minor| list_patch_versions(context, *minor).next().is_none())
     {
         shoot.kubernetes.get("version").flag(
             UpgradeBlocker,
@@ -261,7 +261,7 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
     }
 }
 
-fn offered_patches<'p>(
+fn list_patch_versions<'p>(
     context: &ValidationContext<'_, 'p>,
     minor: u64,
 ) -> impl Iterator<Item = Version<'p>> + use<'p> {

@@ -19,7 +19,7 @@ const MAX_SUGGESTIONS: usize = 100;
 
 /// Looks up a feature and reports it if it is unknown, unavailable or removed by the upgrade.
 /// Returns it only if it is available now.
-fn look_up<'a>(
+fn find_available_feature<'a>(
     table: &'static [KubernetesFeature],
     noun: &str,
     name: &str,
@@ -75,7 +75,8 @@ fn look_up<'a>(
 /// Validates the `featureGates` of a component.
 pub(super) fn validate_feature_gates(component: ShootField<'_>, version: VersionGuard) {
     let check = |name: &str, gate: ShootField<'_>| {
-        let (feature, violation) = look_up(FEATURE_GATES, "feature gate", name, gate, version);
+        let (feature, violation) =
+            find_available_feature(FEATURE_GATES, "feature gate", name, gate, version);
         violation.at_key(gate);
         let Some((minor, value)) = feature.and_then(|feature| feature.locked) else {
             return;
@@ -109,7 +110,7 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
             name.required("is required");
             return;
         }
-        let (feature, violation) = look_up(
+        let (feature, violation) = find_available_feature(
             ADMISSION_PLUGINS,
             "admission plugin",
             name.text(),
@@ -195,7 +196,7 @@ pub(super) fn validate_runtime_config(
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     for (name, enabled) in config.entries() {
-        let (api, violation) = look_up(APIS, "API", name, enabled, version);
+        let (api, violation) = find_available_feature(APIS, "API", name, enabled, version);
         violation
             .at_key(enabled)
             .update(|violation| violation.reported_path = config.subscript_path(name));

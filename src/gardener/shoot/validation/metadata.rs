@@ -159,7 +159,7 @@ fn validate_force_deletion(context: &ValidationContext<'_, '_>) {
         .flat_map(|error| error.get("codes").texts())
         .any(|code| FORCE_DELETION_CODES.contains(&code));
     // Without a status the error codes are unknown, but an old manifest still shows a deletion.
-    let is_allowed = if context.knows_status() {
+    let is_allowed = if context.is_status_known() {
         context.is_deleting() && has_code
     } else {
         context.is_deleting() || context.old.is_none()

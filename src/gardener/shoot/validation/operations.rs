@@ -343,7 +343,7 @@ fn validate_rotation_state(
     context: &ValidationContext<'_, '_>,
     operation: &RequestedOperation<'_>,
 ) {
-    if !context.knows_status() {
+    if !context.is_status_known() {
         return;
     }
     let mut credentials = operation.credentials.iter().copied();

@@ -55,7 +55,7 @@ pub(super) fn plan_shoots<'a>(
     exports: &'a [DecodedObject<'a>],
     rejected: &HashSet<(FileId, String)>,
 ) -> Vec<ShootPlan<'a>> {
-    let mut candidates = changed_shoots(pairs, revisions);
+    let mut candidates = find_changed_shoots(pairs, revisions);
     use_exports_of_deleted(&mut candidates, exports);
     let changed_profiles: ChangedProfiles<'a> = pairs
         .iter()
@@ -64,7 +64,7 @@ pub(super) fn plan_shoots<'a>(
         .map(|[old, new]| (new.object_id(), [old, new]))
         .collect();
     if !changed_profiles.is_empty() {
-        candidates.extend(reached_shoots(pairs, &changed_profiles, revisions));
+        candidates.extend(find_reached_shoots(pairs, &changed_profiles, revisions));
     }
     for shoot in &mut candidates {
         let profile = shoot.new.and_then(|new| new.profile);
@@ -121,7 +121,7 @@ fn is_shoot(item: &DecodedObject<'_>) -> bool {
     item.object.kind == ObjectKind::Shoot
 }
 
-fn candidate<'a>(
+fn build_candidate<'a>(
     item: &'a DecodedObject<'a>,
     manifests: [Option<&'a DecodedObject<'a>>; 2],
     scope: ComparisonScope,
@@ -145,12 +145,12 @@ fn candidate<'a>(
     }
 }
 
-fn changed_shoots<'a>(
+fn find_changed_shoots<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &'a ComparedRevisions<'a>,
 ) -> Vec<Candidate<'a>> {
     let mut candidates = Vec::new();
-    for pair in pairs.iter().filter(|pair| pair.asked) {
+    for pair in pairs.iter().filter(|pair| pair.is_selected) {
         let requests = match pair.state {
             ChangeState::Same => continue,
             // To the API server, an object with a different name is a new object.
@@ -160,7 +160,7 @@ fn changed_shoots<'a>(
         for [old, new] in requests {
             if let Some(item) = new.or(old).filter(|item| is_shoot(item)) {
                 let scope = ComparisonScope::Everything;
-                candidates.push(candidate(item, [old, new], scope, revisions));
+                candidates.push(build_candidate(item, [old, new], scope, revisions));
             }
         }
     }
@@ -181,7 +181,7 @@ fn use_exports_of_deleted<'a>(candidates: &mut [Candidate<'a>], exports: &'a [De
 }
 
 /// The unchanged Shoots that may get other node settings or versions from a changed profile.
-fn reached_shoots<'a>(
+fn find_reached_shoots<'a>(
     pairs: &[ObjectPair<'a>],
     profiles: &ChangedProfiles<'a>,
     revisions: &'a ComparedRevisions<'a>,
@@ -201,7 +201,7 @@ fn reached_shoots<'a>(
     let scope = ComparisonScope::Profile;
     shoots
         .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
-        .map(|(old, new)| candidate(new, [Some(old), Some(new)], scope, revisions))
+        .map(|(old, new)| build_candidate(new, [Some(old), Some(new)], scope, revisions))
         .collect()
 }
 

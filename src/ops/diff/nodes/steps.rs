@@ -107,7 +107,7 @@ impl<'a> PlannedPool<'a> {
             && after.maximum >= before.maximum
     }
 
-    pub(crate) fn affected(self) -> AffectedPool<'a> {
+    pub(crate) fn affected_pool(self) -> AffectedPool<'a> {
         AffectedPool {
             pool: &self.change.name,
             ..AffectedPool::whole(self.shoot.item)
@@ -133,7 +133,7 @@ impl<'a> NodePlan<'a> {
     /// Returns the steps, with the most disruptive Shoots first, and the risks.
     ///
     /// A rollout that a profile causes is only a risk, so that it is reported once.
-    pub(crate) fn arrange(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
+    pub(crate) fn arrange_steps(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
         let mut risks: Vec<_> = (self.renamed_shoots.iter())
             .map(|pair| NodeRisk::RenamedShoot(pair.map(|index| &self.shoots[index])))
             .collect();
@@ -252,9 +252,9 @@ impl<'a> NodeRisk<'a> {
     pub(crate) fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
         match self {
             Self::RenamedShoot([old, _]) => vec![AffectedPool::whole(old.item)],
-            Self::RenamedPool(pool, _) | Self::ShrinkingZone(pool) => vec![pool.affected()],
+            Self::RenamedPool(pool, _) | Self::ShrinkingZone(pool) => vec![pool.affected_pool()],
             Self::ProfileRollout(pools) | Self::Replacement(pools) => {
-                pools.iter().map(|pool| pool.affected()).collect()
+                pools.iter().map(|pool| pool.affected_pool()).collect()
             }
         }
     }

@@ -65,11 +65,11 @@ pub struct VersionMerge {
 impl VersionMerge {
     /// Whether the suffixed versions remain after their flavors are copied, because they are in use.
     pub(crate) fn keeps_variants(&self) -> bool {
-        !self.users.is_empty() && self.has(&self.image, &self.version)
+        !self.users.is_empty() && self.contains(&self.image, &self.version)
     }
 
     /// Whether a version is part of this merge.
-    pub(super) fn has(&self, image: &str, version: &str) -> bool {
+    pub(super) fn contains(&self, image: &str, version: &str) -> bool {
         self.image == image && self.members.iter().any(|(member, _)| member == version)
     }
 }
@@ -155,7 +155,7 @@ fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySugge
     if names.is_empty() {
         return None;
     }
-    let (name, values) = super::images::networking(true);
+    let (name, values) = super::images::declare_networking(true);
     let mut suggestion = CapabilitySuggestion::new(CapabilitySpec { name, values });
     suggestion
         .machine_types

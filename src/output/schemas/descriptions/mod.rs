@@ -10,7 +10,7 @@ type TypeDescriptions = (&'static str, &'static [(&'static str, &'static str)]);
 /// A type, one of its fields, and the values that the field allows.
 type FieldValues = (&'static str, &'static str, &'static [&'static str]);
 
-fn fields() -> impl Iterator<Item = &'static TypeDescriptions> {
+fn described_types() -> impl Iterator<Item = &'static TypeDescriptions> {
     core::FIELDS
         .iter()
         .chain(provider::FIELDS)
@@ -18,11 +18,11 @@ fn fields() -> impl Iterator<Item = &'static TypeDescriptions> {
         .chain(extension_config::FIELDS)
 }
 
-fn enumerations() -> impl Iterator<Item = &'static FieldValues> {
+fn enumerated_fields() -> impl Iterator<Item = &'static FieldValues> {
     VALUES.iter().chain(extension_config::VALUES)
 }
 
-pub(crate) fn kind(kind: &str) -> &'static str {
+pub(crate) fn describe_kind(kind: &str) -> &'static str {
     match kind {
         "CloudProfile" => {
             "The versions, machine images, machine types and regions that one infrastructure \
@@ -37,9 +37,9 @@ pub(crate) fn kind(kind: &str) -> &'static str {
     }
 }
 
-pub(crate) fn field(type_name: &str, field: &str) -> Option<&'static str> {
+pub(crate) fn describe_field(type_name: &str, field: &str) -> Option<&'static str> {
     let find = |name: &str| {
-        fields()
+        described_types()
             .filter(|(type_name, _)| *type_name == name)
             .flat_map(|(_, fields)| *fields)
             .find(|(known, _)| *known == field)
@@ -49,18 +49,18 @@ pub(crate) fn field(type_name: &str, field: &str) -> Option<&'static str> {
 }
 
 /// Returns the allowed values of an enumerated field.
-pub(crate) fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
-    enumerations()
+pub(crate) fn allowed_values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
+    enumerated_fields()
         .find(|(known, name, _)| *known == type_name && *name == field)
         .map(|(.., values)| *values)
 }
 
 /// Returns every type and field that has a description or values.
 #[cfg(test)]
-pub(crate) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let fields = fields()
+pub(crate) fn described_fields() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let fields = described_types()
         .flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
-    fields.chain(enumerations().map(|(type_name, field, _)| (*type_name, *field)))
+    fields.chain(enumerated_fields().map(|(type_name, field, _)| (*type_name, *field)))
 }
 
 const ARCHITECTURES: &[&str] = &["amd64", "arm64"];

@@ -102,7 +102,7 @@ impl CheckReport {
 
     /// Returns the findings for the CI formats of `cpcap lint`.
     pub(crate) fn annotations(&self, sources: &Sources) -> LintOutcome {
-        diff::annotations(&self.findings, sources)
+        diff::build_annotations(&self.findings, sources)
     }
 }
 

@@ -26,7 +26,7 @@ impl<'a> EditEffects<'a> {
         }
     }
 
-    pub(crate) fn assessed(assessment: &'a Assessment<'a>, sources: &'a Sources) -> Self {
+    pub(crate) fn from_assessment(assessment: &'a Assessment<'a>, sources: &'a Sources) -> Self {
         Self {
             assessment: Some(assessment),
             ..Self::new(&assessment.comparison.diff, sources)
@@ -34,7 +34,7 @@ impl<'a> EditEffects<'a> {
     }
 
     pub(crate) fn report(&self) -> ChangeReport {
-        self.with(|assessment| ChangeReport {
+        self.with_assessment(|assessment| ChangeReport {
             // The editing commands state their coverage themselves.
             coverage: Vec::new(),
             ..ChangeReport::from_assessment(assessment, self.sources, false)
@@ -42,10 +42,12 @@ impl<'a> EditEffects<'a> {
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {
-        self.with(|assessment| DiffReport::from_diff(self.diff, assessment, self.sources))
+        self.with_assessment(|assessment| {
+            DiffReport::from_diff(self.diff, assessment, self.sources)
+        })
     }
 
-    fn with<T>(&self, render: impl FnOnce(&Assessment<'_>) -> T) -> T {
+    fn with_assessment<T>(&self, render: impl FnOnce(&Assessment<'_>) -> T) -> T {
         if let Some(assessment) = self.assessment {
             return render(assessment);
         }

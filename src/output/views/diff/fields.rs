@@ -17,13 +17,13 @@ const LEADING_CHARS: usize = 10;
 const SECRET_KEYS: [&str; 4] = ["secret", "password", "token", "privatekey"];
 const HIDDEN: &str = "(hidden)";
 
-pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let fields = (context.assessment.items.iter()).filter_map(|item| match item.content {
         ItemContent::Field(object, field) => {
             let title = object_title(&object, context.sources);
             let entry = ReportEntry {
                 location: context.location(Some(field.place)),
-                ..ReportEntry::new(Category::Unanalyzed, &title, describe(field))
+                ..ReportEntry::new(Category::Unanalyzed, &title, describe_field(field))
             };
             Some(((title, &field.section), entry))
         }
@@ -36,7 +36,7 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
 }
 
 /// Returns `spec.purpose: evaluation → production`.
-fn describe(field: &UnanalyzedField) -> String {
+fn describe_field(field: &UnanalyzedField) -> String {
     let [old, new] = printable_values(field).map(|value| match value? {
         Value::String(text) if !text.is_empty() => Some(text),
         value => Some(value.to_string()),
@@ -51,13 +51,13 @@ fn describe(field: &UnanalyzedField) -> String {
     let skipped = common.sum::<usize>().saturating_sub(LEADING_CHARS);
     let [old, new] = [old, new].map(|text| match text {
         None => "unset".to_owned(),
-        Some(text) => shorten(&text, skipped),
+        Some(text) => shorten_value(&text, skipped),
     });
     format!("{}: {old} → {new}", field.path)
 }
 
 /// Cuts a long value down to the part that starts at `skipped` characters.
-fn shorten(text: &str, skipped: usize) -> String {
+fn shorten_value(text: &str, skipped: usize) -> String {
     let length = text.chars().count();
     let start = skipped.min(length.saturating_sub(MAX_VALUE_CHARS));
     let part = text.chars().skip(start).take(MAX_VALUE_CHARS);

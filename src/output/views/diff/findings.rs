@@ -98,7 +98,7 @@ impl ReportFinding {
             file: source.name().to_owned(),
             line: position.line,
             column: position.column,
-            message: format!("{}{}", finding.relative_lead(), finding.display_message()),
+            message: format!("{}{}", finding.relative_prefix(), finding.display_message()),
             help: finding.help.clone(),
         }
     }
@@ -134,7 +134,7 @@ impl ReportFinding {
 }
 
 /// Converts findings for the CI formats. Exactly those that fail the check are errors.
-pub(crate) fn annotations(findings: &[ReportFinding], sources: &Sources) -> LintOutcome {
+pub(crate) fn build_annotations(findings: &[ReportFinding], sources: &Sources) -> LintOutcome {
     let findings = findings.iter().map(|finding| finding.annotation(sources));
     let mut outcome = LintOutcome {
         findings: findings.collect(),

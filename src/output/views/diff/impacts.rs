@@ -1,7 +1,8 @@
 //! Describes one change: what differs, its effect and its cause.
 
 use super::messages::{
-    MAX_NAMES, artifact_transition, name_list, remaining_references, transition, value_transition,
+    MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
+    value_transition,
 };
 use super::siblings::CombinedChange;
 use crate::analysis::impact::{
@@ -451,7 +452,7 @@ impl<'a> ChangeDescription<'a> {
             Some(ChangeValue::Image { version, .. }) => Some(version.clone()),
             other => other.as_ref().map(ToString::to_string),
         });
-        transition(before, after)
+        format_transition(before, after)
     }
 
     /// Returns `boot=uefi → boot=bios`, omitting the capabilities that both flavors share.
@@ -470,7 +471,7 @@ impl<'a> ChangeDescription<'a> {
         };
         match (only_in(before, after), only_in(after, before)) {
             (old, new) if old.is_empty() || new.is_empty() => self.values(),
-            (old, new) => transition(Some(old), Some(new)),
+            (old, new) => format_transition(Some(old), Some(new)),
         }
     }
 
@@ -489,7 +490,7 @@ impl<'a> ChangeDescription<'a> {
                 .collect();
             (!changed.is_empty()).then(|| changed.join(", "))
         };
-        transition(describe(&before, &after), describe(&after, &before))
+        format_transition(describe(&before, &after), describe(&after, &before))
     }
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
@@ -516,7 +517,7 @@ impl<'a> ChangeDescription<'a> {
             return format!("now expires {}", format_date(*date));
         }
         let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
-        transition(before, after)
+        format_transition(before, after)
     }
 
     fn machine_types(&self) -> String {

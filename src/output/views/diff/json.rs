@@ -351,7 +351,7 @@ impl<'a> DiffReport<'a> {
         assessment: &Assessment<'_>,
         sources: &'a Sources,
     ) -> Self {
-        let convert = |item| finding(item, sources);
+        let convert = |item| convert_finding(item, sources);
         let [unreadable, rejected, unchecked, notes] =
             findings.map(|list| list.into_iter().map(convert).collect());
         let mut counts = BTreeMap::new();
@@ -367,13 +367,18 @@ impl<'a> DiffReport<'a> {
             exit_code: assessment.summary.exit_code(),
             verdict: assessment.server_verdict(),
             findings: Some(findings.iter().map(|item| item.json(sources)).collect()),
-            not_known: open.iter().map(|open| not_known(open, sources)).collect(),
+            not_known: open
+                .iter()
+                .map(|open| convert_question(open, sources))
+                .collect(),
             unreadable,
             refused: rejected,
             unchecked,
             notes,
             objects: objects
-                .map(|(item, (details, risks))| object(item, &details.unanalyzed, risks, sources))
+                .map(|(item, (details, risks))| {
+                    convert_object(item, &details.unanalyzed, risks, sources)
+                })
                 .collect(),
             nodes: pool_plans(&assessment.comparison.nodes, sources),
             coverage: assessment.comparison.coverage.clone(),
@@ -387,17 +392,19 @@ impl<'a> DiffReport<'a> {
     }
 }
 
-fn not_known<'v>(question: &'v OpenQuestion, sources: &'v Sources) -> NotKnown<'v> {
+fn convert_question<'v>(question: &'v OpenQuestion, sources: &'v Sources) -> NotKnown<'v> {
     let places = question.places.iter().chain(&question.users);
     NotKnown {
         reason: &question.why,
-        object: name(&question.subject),
-        places: places.map(|location| place(*location, sources)).collect(),
-        message: messages::uncertainty(question, sources),
+        object: convert_subject(&question.subject),
+        places: places
+            .map(|location| convert_place(*location, sources))
+            .collect(),
+        message: messages::describe_question(question, sources),
     }
 }
 
-fn place(location: Place, sources: &Sources) -> JsonPlace<'_> {
+fn convert_place(location: Place, sources: &Sources) -> JsonPlace<'_> {
     let source = sources.get(location.file);
     let position = source.position(location.span.start);
     JsonPlace {
@@ -407,7 +414,7 @@ fn place(location: Place, sources: &Sources) -> JsonPlace<'_> {
     }
 }
 
-fn name(subject: &Subject) -> Name<'_> {
+fn convert_subject(subject: &Subject) -> Name<'_> {
     Name {
         kind: subject.kind.as_deref(),
         namespace: subject.namespace.as_deref(),
@@ -419,31 +426,31 @@ fn name(subject: &Subject) -> Name<'_> {
 fn name_with_file<'i>(item: &'i DecodedObject<'_>) -> Name<'i> {
     Name {
         file: Some(item.source.name()),
-        ..name(item.subject())
+        ..convert_subject(item.subject())
     }
 }
 
-fn finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
+fn convert_finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
     JsonFinding {
         rule: finding.rule,
         origin: finding.origin.as_str(),
-        object: name(&finding.subject),
+        object: convert_subject(&finding.subject),
         field: &finding.field,
-        place: place(finding.place, sources),
+        place: convert_place(finding.place, sources),
         message: finding.display_message(),
         help: finding.help.as_deref(),
         related: finding
             .related
             .iter()
             .map(|label| Related {
-                place: place(label.place, sources),
+                place: convert_place(label.place, sources),
                 text: &label.text,
             })
             .collect(),
     }
 }
 
-fn object<'v>(
+fn convert_object<'v>(
     object: &'v ChangedObject<'v>,
     unanalyzed: &[UnanalyzedField],
     risks: Vec<Option<Risk>>,
@@ -460,19 +467,23 @@ fn object<'v>(
                 let [before, after] = printable_values(field);
                 UnanalyzedJson {
                     field: field.path.clone(),
-                    place: place(field.place, sources),
+                    place: convert_place(field.place, sources),
                     before,
                     after,
                 }
             })
             .collect(),
         impacts: (object.impacts.iter().zip(risks))
-            .map(|(item, risk)| impact(item, risk, sources))
+            .map(|(item, risk)| convert_impact(item, risk, sources))
             .collect(),
     }
 }
 
-fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
+fn convert_impact<'v>(
+    impact: &'v Impact<'v>,
+    risk: Option<Risk>,
+    sources: &'v Sources,
+) -> JsonImpact<'v> {
     let missing_path = impact.missing_upgrade_path();
     JsonImpact {
         kind: impact.kind(),
@@ -493,8 +504,8 @@ fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) 
         gone: impact.is_removed(),
         refuses: impact.rejection_scope(),
         no_artifact: impact.missing().map(|missing| missing.why.code()),
-        old: impact.old.map(|location| place(location, sources)),
-        new: impact.new.map(|location| place(location, sources)),
+        old: impact.old.map(|location| convert_place(location, sources)),
+        new: impact.new.map(|location| convert_place(location, sources)),
         pools: impact
             .pools
             .iter()

@@ -14,14 +14,14 @@ use crate::output::views::short_artifact_name;
 pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
-pub(super) fn uncertainty(question: &OpenQuestion, sources: &Sources) -> String {
+pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> String {
     let subject = format!(
         "{} {}",
         question.subject.kind(),
         question.subject.qualified()
     );
-    let places = locations(&question.places, sources);
-    let users = locations(&question.users, sources);
+    let places = format_locations(&question.places, sources);
+    let users = format_locations(&question.users, sources);
     let count_users = |noun| pluralize(question.users.len(), noun);
     match &question.why {
         OpenReason::Pairing(ambiguous) => messages::describe_ambiguous_pairing(ambiguous, sources),
@@ -78,7 +78,7 @@ pub(super) fn uncertainty(question: &OpenQuestion, sources: &Sources) -> String 
     }
 }
 
-fn locations(places: &[Place], sources: &Sources) -> String {
+fn format_locations(places: &[Place], sources: &Sources) -> String {
     let places = places.iter().map(|place| sources.place_of(*place));
     messages::join_with_and(&messages::truncate_list(places, MAX_NAMES, ""))
 }
@@ -106,7 +106,7 @@ pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> Str
 }
 
 /// Warns that applying an object under a new name does not update the old one.
-pub(super) fn renamed(
+pub(super) fn describe_rename(
     title: &str,
     previous: &DecodedObject<'_>,
     referrers: &DanglingReferences<'_>,
@@ -170,7 +170,7 @@ pub(super) fn name_list(
 }
 
 /// Returns `old → new`.
-pub(super) fn transition<T: Display>(before: Option<T>, after: Option<T>) -> String {
+pub(super) fn format_transition<T: Display>(before: Option<T>, after: Option<T>) -> String {
     let describe =
         |value: Option<T>| value.map_or_else(|| "none".into(), |value| value.to_string());
     format!("{} → {}", describe(before), describe(after))
@@ -178,7 +178,7 @@ pub(super) fn transition<T: Display>(before: Option<T>, after: Option<T>) -> Str
 
 /// Returns `ami-1 → ami-2`.
 pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> String {
-    transition(
+    format_transition(
         before.map(short_artifact_name),
         after.map(short_artifact_name),
     )
@@ -186,7 +186,7 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
 
 /// Returns the old and the new value of a change.
 pub(super) fn value_transition(change: &Change<'_>) -> String {
-    transition(change.before.as_ref(), change.after.as_ref())
+    format_transition(change.before.as_ref(), change.after.as_ref())
 }
 
 /// Returns each Shoot with its pools. An ambiguous name is followed by its file.

@@ -23,7 +23,7 @@ mod text;
 
 pub use changes::EditEffects;
 pub(crate) use entry::{EntryMarker, ReportEntry, ReportStatus};
-pub(crate) use findings::{FindingJson, ReportFinding, annotations};
+pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};

@@ -52,11 +52,11 @@ impl ChangeReport {
             expand,
         };
         let mut entries = context.finding_entries();
-        entries.extend(risks::entries(context));
-        entries.extend(fields::entries(context));
+        entries.extend(risks::list_entries(context));
+        entries.extend(fields::list_entries(context));
         let items = assessment.items.iter();
         entries.extend(items.filter_map(|item| context.entry(item)));
-        entries.extend(routine::entries(context));
+        entries.extend(routine::list_entries(context));
         let matrices = assessment.comparison.objects().filter_map(|object| {
             let title = messages::object_title(&object, sources);
             ChangeMatrix::new(title, &object.details.changes)
@@ -64,9 +64,9 @@ impl ChangeReport {
         Self {
             command: "cpcap diff",
             status: assessment.summary.verdict().into(),
-            headline: summary::headline(assessment),
+            headline: summary::format_headline(assessment),
             entries: fold_across_objects(entries, expand),
-            summary: summary::totals(assessment),
+            summary: summary::format_totals(assessment),
             coverage: (assessment.comparison.coverage.iter())
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
                 .map(|coverage| format!("Considered {coverage}"))
@@ -171,7 +171,7 @@ impl<'a> ReportContext<'a> {
             let subject = &finding.subject;
             let object = format!("{} {}", subject.kind(), subject.qualified());
             object.trim().clone_into(&mut entry.object);
-            entry.text = format!("{}{}", finding.relative_lead(), finding.display_message());
+            entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
             entry.location = self.sources.place_of(finding.place);
             entry.add_detail("rule", Some(finding.rule.to_owned()));
         }
@@ -182,7 +182,7 @@ impl<'a> ReportContext<'a> {
     fn entry(self, item: &AssessedItem<'a>) -> Option<ReportEntry> {
         Some(match item.content {
             ItemContent::Question(question) => {
-                let text = messages::uncertainty(question, self.sources);
+                let text = messages::describe_question(question, self.sources);
                 ReportEntry::new(item.category, "", text)
             }
             ItemContent::Object(object) => self.object_entry(item.category, object),
@@ -202,7 +202,7 @@ impl<'a> ReportContext<'a> {
         let wrap = |finding| ReportFinding::new(item.category, item.fails, finding);
         let mut finding = match &item.content {
             ItemContent::Finding(finding) => wrap(Finding::clone(finding)),
-            ItemContent::Risk(risk) => risks::finding(self, item, risk),
+            ItemContent::Risk(risk) => risks::build_finding(self, item, risk),
             ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {
@@ -212,7 +212,7 @@ impl<'a> ReportContext<'a> {
                     Severity::Error,
                     Origin::Change,
                     question.places.first().copied().unwrap_or_default(),
-                    messages::uncertainty(question, self.sources),
+                    messages::describe_question(question, self.sources),
                 )
             }),
             ItemContent::Change(object, _) if object.is_removed_in_use() => {
@@ -223,7 +223,8 @@ impl<'a> ReportContext<'a> {
                 wrap(object_finding(code, object.item, user, message))
             }
             ItemContent::Change(object, change) => {
-                let message = routine::describe(self, item.category, *object, &[change]).text;
+                let message =
+                    routine::describe_changes(self, item.category, *object, &[change]).text;
                 let finding = object_finding("check/denied", object.item, change.new, message);
                 wrap(finding)
             }
@@ -244,7 +245,7 @@ impl<'a> ReportContext<'a> {
         let (marker, text) = match (object.state, object.other) {
             (_, Some(previous)) => (
                 EntryMarker::Changed,
-                messages::renamed(&title, previous, &object.lost, self.expand),
+                messages::describe_rename(&title, previous, &object.lost, self.expand),
             ),
             (ChangeState::Added, _) => (EntryMarker::Added, format!("added {title}")),
             (ChangeState::Removed, _) => (EntryMarker::Removed, format!("removed {title}")),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::context::{ReportContext, object_finding};
 use super::impacts::ChangeDescription;
 use super::messages::{name_list, object_title};
-use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, distinct};
+use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{ReportEntry, ReportFinding};
 use crate::analysis::impact::ImpactCause;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
@@ -44,7 +44,7 @@ struct EffectText {
 }
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
-pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let risks = (context.assessment.items.iter()).filter_map(|item| match &item.content {
         ItemContent::Risk(risk) => Some(((item.category, risk.cause), (risk, item.fails))),
         _ => None,
@@ -68,18 +68,18 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         }
         for risks in causes {
             let (risks, fails): (Vec<_>, Vec<_>) = risks.into_iter().unzip();
-            entries.push(describe(context, category, &risks).failing(fails.contains(&true)));
+            entries.push(describe_risks(context, category, &risks).failing(fails.contains(&true)));
         }
     }
     entries
 }
 
-pub(super) fn finding<'a>(
+pub(super) fn build_finding<'a>(
     context: ReportContext<'a>,
     item: &AssessedItem<'a>,
     risk: &AssessedRisk<'a>,
 ) -> ReportFinding {
-    let entry = describe(context, item.category, &[risk]);
+    let entry = describe_risks(context, item.category, &[risk]);
     let message = format!("{}; {}", entry.text, entry.details.join("; "));
     // Only the new revision can be annotated.
     let place = match risk.effects[0] {
@@ -88,14 +88,14 @@ pub(super) fn finding<'a>(
     };
     let place = place.or_else(|| risk.edit?.new);
     let finding = Finding {
-        anchor: anchor(risk),
+        anchor: build_anchor(risk),
         ..object_finding("check/risk", risk.object.item, place, message)
     };
     ReportFinding::for_risk(item, risk.kind, &risk.pools, finding)
 }
 
 /// Describes `risks`, whose causes are the same or siblings. There is at least one.
-fn describe<'a>(
+fn describe_risks<'a>(
     context: ReportContext<'a>,
     category: Category,
     risks: &[&AssessedRisk<'a>],
@@ -108,7 +108,7 @@ fn describe<'a>(
         return entry;
     };
     let further = effects.filter(|effect| effect.text != first.text);
-    let mut further = distinct(further.map(|effect| (effect.kind, effect.text)));
+    let mut further = collect_distinct(further.map(|effect| (effect.kind, effect.text)));
     (entry.text, entry.location) = (first.text, context.location(first.place));
     for (label, text) in first.details {
         entry.add_detail(label, text);
@@ -148,7 +148,7 @@ fn describe<'a>(
         count => format!("{} ({count})", kind.code()),
     });
     entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
-    let reasons = distinct(
+    let reasons = collect_distinct(
         risks
             .iter()
             .filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
@@ -183,7 +183,7 @@ fn describe_effects<'a>(
         (_, RiskEffect::Shoots(risk)) => {
             let same_kind = risks.iter().filter(|other| other.kind == kind);
             let pools = same_kind.flat_map(|other| &other.pools);
-            let regions = distinct(
+            let regions = collect_distinct(
                 pools
                     .map(|pool| pool.region)
                     .filter(|_| depends_on_region(kind)),
@@ -265,7 +265,7 @@ pub(super) fn describe_acceptance(
     decision: &RiskDecision<'_>,
 ) -> Option<String> {
     Some(match decision {
-        RiskDecision::Denied | RiskDecision::Stands => return None,
+        RiskDecision::Denied | RiskDecision::Unaccepted => return None,
         RiskDecision::HasNotice => {
             let days = context.assessment.policy.policy.forced_upgrade_days;
             format!("more than {days} days' notice")
@@ -276,7 +276,7 @@ pub(super) fn describe_acceptance(
 }
 
 /// Identifies a risk in fingerprints, which must not change when a message is reworded.
-fn anchor(risk: &AssessedRisk<'_>) -> String {
+fn build_anchor(risk: &AssessedRisk<'_>) -> String {
     let mut parts = vec![risk.kind.code()];
     match risk.effects[0] {
         RiskEffect::Shoots(risk) => {

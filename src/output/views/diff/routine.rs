@@ -19,7 +19,7 @@ enum GroupKey<'a> {
     Alone(usize),
 }
 
-pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let items = context.assessment.items.iter().enumerate();
     let changes = items.filter_map(|(index, item)| {
         let ItemContent::Change(object, change) = item.content else {
@@ -41,7 +41,7 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     for ((category, _, key), group) in group_by_key(changes) {
         let object = group[0].0;
         let changes: Vec<_> = group.into_iter().map(|(_, change)| change).collect();
-        let describe = |changes| describe(context, category, object, changes);
+        let describe = |changes| describe_changes(context, category, object, changes);
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
             GroupKey::Siblings(_) if is_update || changes.len() > MAX_UNGROUPED => {
@@ -78,7 +78,7 @@ fn keeps_provider_images(object: ComparedObject<'_>, change: &Change<'_>) -> boo
 }
 
 /// Describes one change, or several siblings.
-pub(super) fn describe<'a>(
+pub(super) fn describe_changes<'a>(
     context: ReportContext<'a>,
     category: Category,
     object: ComparedObject<'a>,

@@ -20,7 +20,7 @@ pub(super) struct SiblingKey<'a> {
     list: (ImpactEntryKind, &'a str),
     values: [Option<&'a ChangeValue>; 2],
     cause: Option<ImpactCause>,
-    refusal: Option<RejectionScope>,
+    rejection_scope: Option<RejectionScope>,
     missing: Option<&'static str>,
     is_used: bool,
     /// The machine types and regions, if the siblings differ in their image versions instead.
@@ -55,7 +55,7 @@ impl<'a> SiblingKey<'a> {
             list,
             values: [before, change.after.as_ref()],
             cause: change.causes.first().copied(),
-            refusal: change.rejection_scope(),
+            rejection_scope: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),
             is_used: !change.pools.is_empty(),
             scope,
@@ -77,7 +77,7 @@ impl<'a> CombinedChange<'a> {
             return Self { change, entries: 1 };
         }
         let entries = siblings.iter().filter_map(|other| other.entry.as_ref());
-        let names = distinct(entries.map(|entry| &*entry.name));
+        let names = collect_distinct(entries.map(|entry| &*entry.name));
         if let Some(entry) = &mut change.entry {
             entry.name = join_truncated(&names, MAX_NAMES - 1, MAX_NAMES).into();
         }
@@ -85,10 +85,10 @@ impl<'a> CombinedChange<'a> {
             change.before = None;
         }
         let all = || siblings.iter();
-        change.images = distinct(all().flat_map(|other| other.images.iter().copied()));
-        change.regions = distinct(all().flat_map(|other| other.regions.iter().copied()));
+        change.images = collect_distinct(all().flat_map(|other| other.images.iter().copied()));
+        change.regions = collect_distinct(all().flat_map(|other| other.regions.iter().copied()));
         change.regions.sort_by(|a, b| compare_naturally(a, b));
-        let moves = combine_moves(siblings, &change.images);
+        let moves = combine_replacements(siblings, &change.images);
         if let ImpactDetail::NoArtifact(_, replacements) | ImpactDetail::Artifact(replacements) =
             &mut change.what
         {
@@ -102,7 +102,7 @@ impl<'a> CombinedChange<'a> {
 }
 
 /// Returns the replaced provider images of all siblings, with their index in `images`.
-fn combine_moves<'a>(
+fn combine_replacements<'a>(
     siblings: &[&Change<'a>],
     images: &[(&'a str, &'a str)],
 ) -> Vec<ArtifactReplacement<'a>> {
@@ -121,7 +121,7 @@ fn combine_moves<'a>(
 }
 
 /// Returns each value once, in order of first appearance.
-pub(super) fn distinct<T: Clone + Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
+pub(super) fn collect_distinct<T: Clone + Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
     let groups = group_by_key(values.map(|value| (value, ())));
     groups.into_iter().map(|(value, _)| value).collect()
 }

@@ -13,7 +13,7 @@ use crate::ops::diff::{ChangeState, ChangedObject, Diff, OpenReason};
 use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.
-pub(super) fn headline(assessment: &Assessment<'_>) -> String {
+pub(super) fn format_headline(assessment: &Assessment<'_>) -> String {
     let summary = &assessment.summary;
     let verdict = summary.verdict();
     let label = match verdict {
@@ -197,7 +197,7 @@ fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
 }
 
 /// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
-pub(super) fn totals(assessment: &Assessment<'_>) -> String {
+pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
     let states = [
         (ChangeState::Added, "added"),
         (ChangeState::Removed, "removed"),
@@ -216,13 +216,13 @@ pub(super) fn totals(assessment: &Assessment<'_>) -> String {
     let mut parts = vec![
         objects.collect::<Vec<_>>().join(", "),
         problems.join(", "),
-        affected(assessment),
+        describe_affected(assessment),
     ];
     parts.retain(|part| !part.is_empty());
     parts.join("; ")
 }
 
-fn affected(assessment: &Assessment<'_>) -> String {
+fn describe_affected(assessment: &Assessment<'_>) -> String {
     let affected = AffectedCounts::new(assessment);
     let (shoots, pools) = (
         pluralize(affected.shoots, "Shoot"),

@@ -8,40 +8,41 @@ use crate::output::views::maintain::document::{describe_scope, version_cells};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 const CHANGES: [&str; 5] = ["Component", "Version", "Change", "Before", "After"];
-const MOVES: [&str; 5] = ["Date", "Component", "Version", "Target", "Applies to"];
+const FORCED_UPDATES: [&str; 5] = ["Date", "Component", "Version", "Target", "Applies to"];
 
 impl VersionCalendar<'_> {
     /// Lists the classification changes and the missing upgrade paths.
-    pub(crate) fn dates(&self, explain: bool) -> Document {
+    pub(crate) fn render_dates(&self, explain: bool) -> Document {
         let mut out = Document::default();
-        self.profile.dates(explain, &mut out);
+        self.profile.write_dates(explain, &mut out);
         out
     }
 
     /// Lists the forced updates that follow each expiration.
-    pub(crate) fn moves(&self, explain: bool) -> Document {
+    pub(crate) fn render_forced_updates(&self, explain: bool) -> Document {
         let mut out = Document::default();
         let mut timelines: Vec<_> = self
-            .lives
+            .timelines
             .iter()
             .filter(|timeline| !timeline.targets.is_empty())
             .collect();
         if timelines.is_empty() {
             return out;
         }
-        timelines.sort_by_key(|timeline| timeline.ends);
+        timelines.sort_by_key(|timeline| timeline.expiration);
         out.wrapped(
             0,
             "When a version expires, maintenance force-updates the Shoots that run it. \
              Worker pools with additional container runtimes or in-place updates may get a \
              different target.",
         );
-        let mut table = DocumentTable::new(MOVES, ColumnWidths::Natural);
+        let mut table = DocumentTable::new(FORCED_UPDATES, ColumnWidths::Natural);
         for timeline in timelines {
             let [component, version] = version_cells(timeline.image, timeline.version);
-            let date = timeline
-                .ends
-                .map_or_else(|| self.profile.start().to_owned(), |date| date.to_string());
+            let date = timeline.expiration.map_or_else(
+                || self.profile.start_label().to_owned(),
+                |date| date.to_string(),
+            );
             for target in &timeline.targets {
                 let is_for_all = target.machine_types.is_empty();
                 table.row([
@@ -71,13 +72,17 @@ type Row<'c, 'v> = (
 );
 
 /// The versions that differ between two revisions, list by list.
-pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
-    let (before, after) = (old.numbered(), new.numbered());
+pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
+    let (before, after) = (old.keyed_timelines(), new.keyed_timelines());
     let others: BTreeMap<_, _> = before.iter().copied().collect();
-    let is_removed =
-        |(_, timeline): &&(_, &VersionTimeline<'_>)| timeline.fate == Some(TimelineChange::Removed);
+    let is_removed = |(_, timeline): &&(_, &VersionTimeline<'_>)| {
+        timeline.difference == Some(TimelineChange::Removed)
+    };
     let mut rows: Vec<Row<'_, '_>> = Vec::new();
-    for (key, timeline) in after.iter().filter(|(_, timeline)| timeline.fate.is_some()) {
+    for (key, timeline) in after
+        .iter()
+        .filter(|(_, timeline)| timeline.difference.is_some())
+    {
         rows.push((others.get(key).copied(), Some(timeline)));
     }
     rows.extend(
@@ -87,7 +92,7 @@ pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
             .map(|(_, timeline)| (Some(*timeline), None)),
     );
     let mut lists: BTreeMap<Option<&str>, usize> = BTreeMap::new();
-    for timeline in new.lives.iter().chain(&old.lives) {
+    for timeline in new.timelines.iter().chain(&old.timelines) {
         let next = lists.len();
         lists.entry(timeline.image).or_insert(next);
     }
@@ -107,7 +112,10 @@ pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
             continue;
         };
         let [component, version] = version_cells(timeline.image, timeline.version);
-        let change = timeline.fate.map_or("", TimelineChange::as_str).to_owned();
+        let change = timeline
+            .difference
+            .map_or("", TimelineChange::as_str)
+            .to_owned();
         table.row([component, version, change, text(before), text(after)]);
     }
     let mut out = Document::default();

@@ -30,7 +30,7 @@ pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
                     shoot.namespace.unwrap_or_default(),
                     shoot.name,
                     &shoot.profile.qualified(),
-                    &date(window.date),
+                    &format_optional_date(window.date),
                     &window.at.to_string(),
                     entry.pool.unwrap_or_default(),
                     entry.what.code(),
@@ -102,7 +102,7 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                     file,
                     &name,
                     "stuck",
-                    &date(missing.date),
+                    &format_optional_date(missing.date),
                     missing.image.unwrap_or_default(),
                     missing.version,
                     "",
@@ -118,6 +118,6 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
     out
 }
 
-fn date(date: Option<Time>) -> String {
+fn format_optional_date(date: Option<Time>) -> String {
     date.map_or_else(String::new, |date| date.to_string())
 }

@@ -16,7 +16,7 @@ use crate::output::{
 };
 
 /// The maximum number of versions listed per reason.
-const NAMED: usize = 4;
+const MAX_VERSIONS: usize = 4;
 const HEADING: [&str; 7] = [
     "Pool",
     "Component",
@@ -27,7 +27,7 @@ const HEADING: [&str; 7] = [
     "Update",
 ];
 const TRANSITIONS: [&str; 5] = ["Date", "Component", "Version", "From", "To"];
-const STUCK: [&str; 5] = ["Date", "Component", "Version", "Applies to", "Reason"];
+const MISSING_PATHS: [&str; 5] = ["Date", "Component", "Version", "Applies to", "Reason"];
 /// The indentation of each level.
 const INDENT: usize = 2;
 
@@ -68,7 +68,7 @@ impl MaintainReport<'_> {
 
 impl ShootForecast<'_> {
     pub(crate) fn text(&self, explain: bool, out: &mut Document) {
-        let [title, introduction] = self.head();
+        let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.wrapped(0, introduction);
         out.blank();
@@ -78,7 +78,9 @@ impl ShootForecast<'_> {
         let mut last = None;
         for (window, version) in &changed {
             if several && last.replace(window.at) != Some(window.at) {
-                rows.push(GridRow::Between(DocumentBlock::Heading(window.when())));
+                rows.push(GridRow::Between(DocumentBlock::Heading(
+                    window.describe_time(),
+                )));
             }
             rows.push(GridRow::Cells(version.cells()));
             let text = version.reason.as_str().into();
@@ -121,7 +123,7 @@ impl ShootForecast<'_> {
             .filter(|(_, version)| explain || version.fails())
         {
             let when = if several {
-                window.when() + ": "
+                window.describe_time() + ": "
             } else {
                 String::new()
             };
@@ -130,7 +132,7 @@ impl ShootForecast<'_> {
     }
 
     fn markdown(&self, out: &mut Document) {
-        let [title, introduction] = self.head();
+        let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.paragraph(0, introduction);
         let mut table = DocumentTable::new(
@@ -150,15 +152,15 @@ impl ShootForecast<'_> {
         for (window, version) in self.changed_rows() {
             let after = version.after.as_ref();
             table.row([
-                window.when(),
+                window.describe_time(),
                 messages::numbered_name(version.pool.unwrap_or("control plane"), version.nth)
                     .into_owned(),
                 version.component_label(),
-                version.before.named(),
+                version.before.version_label(),
                 version.before.flavor_cell(),
-                after.map_or_else(String::new, VersionDetails::named),
+                after.map_or_else(String::new, VersionDetails::version_label),
                 after.map_or_else(String::new, VersionDetails::flavor_cell),
-                version.shown().to_owned(),
+                version.outcome_label().to_owned(),
                 version.reason.clone(),
             ]);
         }
@@ -166,7 +168,7 @@ impl ShootForecast<'_> {
     }
 
     /// Returns the heading and the introduction.
-    fn head(&self) -> [String; 2] {
+    fn describe_heading(&self) -> [String; 2] {
         let title = messages::describe_shoot(
             self.namespace.unwrap_or_default(),
             self.name,
@@ -225,7 +227,7 @@ impl ShootForecast<'_> {
                 };
                 let same = before.get(index).is_some_and(as_before);
                 let idle = self.windows_are == SimulationMode::Settled
-                    && !version.moves()
+                    && !version.is_updated()
                     && !version.fails();
                 if before.is_empty() || !(same || idle) {
                     changed.push((window, version));
@@ -238,7 +240,7 @@ impl ShootForecast<'_> {
 }
 
 impl WindowForecast<'_> {
-    fn when(&self) -> String {
+    fn describe_time(&self) -> String {
         self.date
             .map_or_else(|| self.at.to_string(), |date| format!("after {date}"))
     }
@@ -246,7 +248,7 @@ impl WindowForecast<'_> {
 
 impl VersionForecast<'_> {
     /// Labels the outcome. An update without an image reference counts as a failure.
-    fn shown(&self) -> &'static str {
+    fn outcome_label(&self) -> &'static str {
         if self.moves_to_nothing {
             "no image ID"
         } else if self.outcome == UpdateOutcome::Stays {
@@ -287,15 +289,17 @@ impl VersionForecast<'_> {
                 )
                 .into(),
             self.component_label().into(),
-            self.before.named().into(),
-            after.map_or_else(String::new, VersionDetails::named).into(),
+            self.before.version_label().into(),
+            after
+                .map_or_else(String::new, VersionDetails::version_label)
+                .into(),
             change(
                 self.before.flavor_cell(),
                 after.map(VersionDetails::flavor_cell),
             )
             .into(),
             change(artifact(&self.before), after.map(artifact)).into(),
-            StyledText::new(self.shown(), style),
+            StyledText::new(self.outcome_label(), style),
         ]
     }
 
@@ -319,11 +323,18 @@ impl VersionForecast<'_> {
                 .iter()
                 .map(|candidate| (candidate.message.as_str(), candidate.version)),
         ) {
-            let most = if explain { versions.len() } else { NAMED + 1 };
+            let most = if explain {
+                versions.len()
+            } else {
+                MAX_VERSIONS + 1
+            };
             let each = if versions.len() > 1 { "each " } else { "" };
             out.wrapped(
                 2,
-                format!("{}: {each}{reason}", join_truncated(&versions, NAMED, most)),
+                format!(
+                    "{}: {each}{reason}",
+                    join_truncated(&versions, MAX_VERSIONS, most)
+                ),
             );
         }
     }
@@ -331,7 +342,7 @@ impl VersionForecast<'_> {
 
 impl VersionDetails<'_> {
     /// `1.30.5`, `1.30.5 (deprecated)`: with the classification unless it is supported.
-    fn named(&self) -> String {
+    fn version_label(&self) -> String {
         match self
             .classification
             .filter(|state| *state != Classification::Supported.as_str())
@@ -365,21 +376,23 @@ impl VersionDetails<'_> {
 impl ProfileForecast<'_> {
     fn text(&self, explain: bool, out: &mut Document) {
         out.heading(self.title());
-        out.wrapped(0, self.times() + ".");
-        self.dates(explain, out);
+        out.wrapped(0, self.describe_range() + ".");
+        self.write_dates(explain, out);
     }
 
     /// Lists the classification changes and the missing upgrade paths.
-    pub(super) fn dates(&self, explain: bool, out: &mut Document) {
+    pub(super) fn write_dates(&self, explain: bool, out: &mut Document) {
         if self.transitions.is_empty() {
             out.wrapped(0, "No classification changes in this period.");
         } else {
             out.blank();
-            out.push(DocumentBlock::Table(self.transitions(ColumnWidths::Within)));
+            out.push(DocumentBlock::Table(
+                self.transition_table(ColumnWidths::Within),
+            ));
         }
         out.blank();
         if self.stuck.is_empty() {
-            out.wrapped(0, self.describe_no_dead_ends());
+            out.wrapped(0, self.describe_no_missing_paths());
             return;
         }
         out.wrapped(
@@ -389,25 +402,25 @@ impl ProfileForecast<'_> {
         );
         out.blank();
         out.push(DocumentBlock::Table(
-            self.dead_ends(ColumnWidths::Within, explain),
+            self.missing_path_table(ColumnWidths::Within, explain),
         ));
     }
 
     fn markdown(&self, out: &mut Document) {
         out.heading(self.title());
-        out.paragraph(0, self.times() + ".");
+        out.paragraph(0, self.describe_range() + ".");
         if !self.transitions.is_empty() {
             out.push(DocumentBlock::Table(
-                self.transitions(ColumnWidths::Natural),
+                self.transition_table(ColumnWidths::Natural),
             ));
         }
         if self.stuck.is_empty() {
-            out.paragraph(0, self.describe_no_dead_ends());
+            out.paragraph(0, self.describe_no_missing_paths());
             return;
         }
         out.paragraph(0, "Versions without an upgrade path:");
         out.push(DocumentBlock::Table(
-            self.dead_ends(ColumnWidths::Natural, true),
+            self.missing_path_table(ColumnWidths::Natural, true),
         ));
     }
 
@@ -421,7 +434,7 @@ impl ProfileForecast<'_> {
     }
 
     /// States that no upgrade path is missing.
-    fn describe_no_dead_ends(&self) -> &'static str {
+    fn describe_no_missing_paths(&self) -> &'static str {
         if self.expires {
             "Every expiring version has an upgrade path."
         } else {
@@ -430,7 +443,7 @@ impl ProfileForecast<'_> {
     }
 
     /// Describes the time range.
-    pub(crate) fn times(&self) -> String {
+    pub(crate) fn describe_range(&self) -> String {
         match self.range {
             (Time::MIN, Time::MAX) => {
                 format!("All classification changes, as of {}", self.now)
@@ -444,14 +457,14 @@ impl ProfileForecast<'_> {
     }
 
     /// Labels the reference time.
-    pub(crate) fn start(&self) -> &'static str {
+    pub(crate) fn start_label(&self) -> &'static str {
         match self.range.0 {
             Time::MIN => "now",
             _ => "start",
         }
     }
 
-    fn transitions(&self, widths: ColumnWidths) -> DocumentTable {
+    fn transition_table(&self, widths: ColumnWidths) -> DocumentTable {
         let mut table = DocumentTable::new(TRANSITIONS, widths);
         // Show duplicate versions once.
         let same = |a: &Transition<'_>, b: &Transition<'_>| {
@@ -470,13 +483,13 @@ impl ProfileForecast<'_> {
         table
     }
 
-    fn dead_ends(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
-        let mut table = DocumentTable::new(STUCK, widths);
+    fn missing_path_table(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
+        let mut table = DocumentTable::new(MISSING_PATHS, widths);
         for missing in &self.stuck {
             let [component, version] = version_cells(missing.image, missing.version);
             let date = missing
                 .date
-                .map_or_else(|| self.start().to_owned(), |date| date.to_string());
+                .map_or_else(|| self.start_label().to_owned(), |date| date.to_string());
             let version = TableCell::new(version, TextStyle::new(Color::Red));
             table.row([
                 date.into(),

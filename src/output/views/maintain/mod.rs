@@ -8,7 +8,7 @@ mod projects;
 mod summary;
 mod updates;
 
-pub(crate) use calendar::changes;
+pub(crate) use calendar::render_calendar_changes;
 pub use csv::{profiles as profiles_csv, shoots as shoots_csv};
 pub(crate) use nodes::MaintainJson;
 pub(crate) use projects::ProjectUpdates;

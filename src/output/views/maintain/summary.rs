@@ -112,7 +112,7 @@ impl<'a> MaintenanceSummary<'a> {
         let count = |outcome| {
             shoots
                 .iter()
-                .filter(|shoot| shoot.worst() == outcome)
+                .filter(|shoot| shoot.worst_outcome() == outcome)
                 .count()
         };
         let shoots = ShootCounts {

@@ -30,7 +30,7 @@ pub struct ArtifactContext<'m, 'a, 't> {
 }
 
 /// Looks up the artifacts for a machine type index and a version index.
-pub(super) fn look_up<'m, 't>(
+pub(super) fn look_up_artifacts<'m, 't>(
     view: &MatchView<'m, '_, 't>,
     machine: usize,
     version: usize,
@@ -86,7 +86,7 @@ pub(super) fn write(
     };
     for &version in &versions[..shown] {
         let name = version_name(view.matcher, version);
-        let results = look_up(view, machine, version);
+        let results = look_up_artifacts(view, machine, version);
         write_version(view, (machine, version), &name, &results, options, out);
     }
     if shown < versions.len() {
@@ -106,7 +106,7 @@ pub(super) fn write_decode_failure(error: &Undecodable, out: &mut Document) {
 const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
-pub(crate) fn by_machine_type(
+pub(crate) fn render_by_machine_type(
     view: &MatchView<'_, '_, '_>,
     options: MatchDisplayOptions,
 ) -> Option<Document> {
@@ -122,7 +122,7 @@ pub(crate) fn by_machine_type(
         for machine in &group.machines {
             let mut lines = Vec::new();
             for version in &compatible {
-                for regional in look_up(view, *machine, *version) {
+                for regional in look_up_artifacts(view, *machine, *version) {
                     let (status, text) = describe_lookup(view, (*machine, *version), &regional);
                     let name = version_name(view.matcher, *version);
                     let place = describe_regions(lookup, &regional, options);
@@ -182,7 +182,7 @@ pub(super) fn write_version<'t>(
 }
 
 /// Returns the flavor that these regions use instead of the preferred one, if any.
-pub(super) fn fallback<'t>(
+pub(super) fn find_fallback<'t>(
     view: &MatchView<'_, '_, 't>,
     (machine, version): (usize, usize),
     regional: &InRegions<'_, 't>,
@@ -198,15 +198,15 @@ pub(super) fn fallback<'t>(
 }
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
-pub(super) fn any_fallback(
+pub(super) fn has_fallback_flavor(
     view: &MatchView<'_, '_, '_>,
     machine: usize,
     versions: &[usize],
 ) -> bool {
     versions.iter().any(|&version| {
-        look_up(view, machine, version)
+        look_up_artifacts(view, machine, version)
             .iter()
-            .any(|regional| fallback(view, (machine, version), regional).is_some())
+            .any(|regional| find_fallback(view, (machine, version), regional).is_some())
     })
 }
 
@@ -219,13 +219,13 @@ pub(super) fn describe_lookup<'t>(
     match &regional.found {
         Ok(artifact) => {
             let name = short_artifact_name(&artifacts::format_reference(artifact)).to_owned();
-            match fallback(view, pair, regional) {
-                Some(fallback) => (MatchStatus::Beware, format!("{name}; {fallback}")),
+            match find_fallback(view, pair, regional) {
+                Some(fallback) => (MatchStatus::Caveat, format!("{name}; {fallback}")),
                 None => (MatchStatus::Yes, name),
             }
         }
         Err(NoArtifact::Elsewhere) => (
-            MatchStatus::Beware,
+            MatchStatus::Caveat,
             artifacts::describe_lookup_failure(&NoArtifact::Elsewhere),
         ),
         Err(reason) => (
@@ -296,6 +296,6 @@ pub(super) fn is_rejected_by_webhook(
                 .is_err_and(|reason| lookup.rejects(reason))
         })
     };
-    let results = look_up(view, machine, version);
+    let results = look_up_artifacts(view, machine, version);
     !results.is_empty() && results.iter().all(rejects)
 }

@@ -105,7 +105,7 @@ pub(super) fn write(
             ", but cannot start in any of the given regions",
         ),
         Some(resolved) if !without_type.is_empty() || fails(resolved) => {
-            (MatchStatus::Beware, ", but not in every region")
+            (MatchStatus::Caveat, ", but not in every region")
         }
         _ => (MatchStatus::Yes, ""),
     };
@@ -134,12 +134,12 @@ pub(super) fn write(
                 "The profile lists the version as {written}; the extension looks it up as {}.",
                 resolved.version
             );
-            write_status_line(out, 2, MatchStatus::Beware, &text);
+            write_status_line(out, 2, MatchStatus::Caveat, &text);
         }
         if is_incompatible(view, resolved) {
             let text = "The version is incompatible with the machine type. Gardener does not \
                         validate this.";
-            write_status_line(out, 2, MatchStatus::Beware, text);
+            write_status_line(out, 2, MatchStatus::Caveat, text);
         }
         if let Some(error) = view.artifacts.and_then(|lookup| lookup.undecodable) {
             artifacts::write_decode_failure(error, out);
@@ -156,7 +156,7 @@ pub(super) fn write(
         write_status_line(out, 2, MatchStatus::No, &text);
     }
     if options.explain {
-        candidates(view, bastion, out);
+        write_candidates(view, bastion, out);
     }
 }
 
@@ -173,7 +173,7 @@ fn write_choices(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, o
         if machine.machine_type.usable.value == Some(false) {
             let text =
                 "The machine type has usable: false, but Gardener still uses it for bastions.";
-            write_status_line(out, 2, MatchStatus::Beware, text);
+            write_status_line(out, 2, MatchStatus::Caveat, text);
         }
     }
     if let Some(choice) = bastion.image {
@@ -184,7 +184,11 @@ fn write_choices(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, o
 }
 
 /// Lists the candidates, with the reason why each was skipped.
-fn candidates(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, out: &mut Document) {
+fn write_candidates(
+    view: &MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'_>,
+    out: &mut Document,
+) {
     let matcher = view.matcher;
     if (bastion.machine).is_none_or(|machine| machine.by != BastionChoiceReason::Name) {
         out.blank();
@@ -242,7 +246,7 @@ pub(super) fn candidate_versions<'t>(
 }
 
 /// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
-pub(super) fn quiet(
+pub(super) fn write_quiet(
     view: &MatchView<'_, '_, '_>,
     bastion: &BastionSelection<'_>,
     lead: &str,

@@ -5,12 +5,12 @@ use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, write_line};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView};
-use crate::output::wrap::{padded, width};
+use crate::output::wrap::{display_width, pad_to_width};
 
 const INDENT: usize = 4;
 
 struct BitColumn<'t> {
-    at: usize,
+    index: usize,
     bit: Bit<'t>,
     width: usize,
 }
@@ -40,7 +40,7 @@ pub(super) fn write(
     }));
     let label_width = rows
         .iter()
-        .map(|(label, _)| width(label))
+        .map(|(label, _)| display_width(label))
         .max()
         .unwrap_or(0);
     let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \
@@ -50,23 +50,23 @@ pub(super) fn write(
         .width
         .saturating_sub(INDENT + label_width + 2)
         .max(20);
-    for block in blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
+    for block in split_into_blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
         let line = |label: &str, cell: &dyn Fn(&BitColumn<'_>) -> String| {
             let cells = block
                 .iter()
-                .map(|column| padded(&cell(column), column.width))
+                .map(|column| pad_to_width(&cell(column), column.width))
                 .collect::<Vec<_>>();
-            format!("{}  {}", padded(label, label_width), cells.join(" "))
+            format!("{}  {}", pad_to_width(label, label_width), cells.join(" "))
         };
         write_line(
             out,
             INDENT,
-            &format!("{:label_width$}  {}", "", names(&block)),
+            &format!("{:label_width$}  {}", "", format_header(&block)),
         );
         let values = line("", &|column| column.bit.value.to_owned());
         write_line(out, INDENT, &values);
         for (label, row) in &rows {
-            let bits = line(label, &|column| u8::from(row.has(column.at)).to_string());
+            let bits = line(label, &|column| u8::from(row.has(column.index)).to_string());
             write_line(out, INDENT, &bits);
         }
         let step = |column: &BitColumn<'_>| {
@@ -82,7 +82,7 @@ pub(super) fn write(
 }
 
 /// Splits the columns into blocks that fit the available width.
-fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<'t>>> {
+fn split_into_blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<'t>>> {
     let mut blocks: Vec<Vec<BitColumn<'_>>> = vec![Vec::new()];
     let mut used = 0;
     for group in bits.chunk_by(|(_, a), (_, b)| a.capability == b.capability) {
@@ -90,12 +90,12 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<
         let mut columns: Vec<_> = group
             .iter()
             .map(|&(index, bit)| BitColumn {
-                at: index,
+                index,
                 bit,
-                width: width(bit.value) + 1,
+                width: display_width(bit.value) + 1,
             })
             .collect();
-        widen(&mut columns);
+        widen_last_column(&mut columns);
         let total: usize = columns.iter().map(|column| column.width + 1).sum();
         if used > 0 && used + total > available {
             blocks.push(Vec::new());
@@ -105,7 +105,7 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<
             if used > 0 && used + column.width + 1 > available {
                 blocks.push(Vec::new());
                 used = 0;
-                column.width = column.width.max(width(capability));
+                column.width = column.width.max(display_width(capability));
             }
             used += column.width + 1;
             if let Some(block) = blocks.last_mut() {
@@ -117,18 +117,21 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<
 }
 
 /// Returns the header line, with each capability name above its columns.
-fn names(block: &[BitColumn<'_>]) -> String {
+fn format_header(block: &[BitColumn<'_>]) -> String {
     let groups = block.chunk_by(|a, b| a.bit.capability == b.bit.capability);
     let name = |group: &[BitColumn<'_>]| {
         let total: usize = group.iter().map(|column| column.width + 1).sum();
-        padded(group[0].bit.capability, total - 1)
+        pad_to_width(group[0].bit.capability, total - 1)
     };
     groups.map(name).collect::<Vec<_>>().join(" ")
 }
 
 /// Widens the last column of a capability until the capability's name fits above them.
-fn widen(columns: &mut [BitColumn<'_>]) {
-    let Some(name) = columns.first().map(|column| width(column.bit.capability)) else {
+fn widen_last_column(columns: &mut [BitColumn<'_>]) {
+    let Some(name) = columns
+        .first()
+        .map(|column| display_width(column.bit.capability))
+    else {
         return;
     };
     let total: usize = columns.iter().map(|column| column.width + 1).sum();

@@ -7,7 +7,7 @@ use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{CapabilityComparison, ComparedValues, ValuesOrigin};
 use crate::output::views::match_::printer::MatchStatus;
 use crate::output::views::match_::{MatchDisplayOptions, messages};
-use crate::output::wrap::width;
+use crate::output::wrap::display_width;
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, StyledText, TableCell, TextStyle,
 };
@@ -26,10 +26,10 @@ pub(super) fn write(
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let labels = labels(comparison, legacy, has_fallback);
+    let labels = row_labels(comparison, legacy, has_fallback);
     let label_width = labels
         .iter()
-        .map(|(label, _)| width(label))
+        .map(|(label, _)| display_width(label))
         .max()
         .unwrap_or(0);
     let available = options
@@ -44,18 +44,18 @@ pub(super) fn write(
         .collect();
     // To save space, omit the capabilities that neither side restricts.
     let (shown, unrestricted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
-        if total(&all_columns) <= available {
+        if total_width(&all_columns) <= available {
             (all_columns, Vec::new())
         } else {
             all_columns
                 .into_iter()
                 .partition(|column| is_restricted(comparison, column.index))
         };
-    for (number, columns) in blocks(&shown, available).into_iter().enumerate() {
+    for (number, columns) in split_into_blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
             out.blank();
         }
-        block(comparison, &labels, label_width, columns, out);
+        write_block(comparison, &labels, label_width, columns, out);
     }
     if !unrestricted.is_empty() {
         let names: Vec<&str> = unrestricted
@@ -67,7 +67,7 @@ pub(super) fn write(
             format!("Not restricted by either side: {}", join_with_and(&names)),
         );
     }
-    legend(comparison, legacy, out);
+    write_legend(comparison, legacy, out);
 }
 
 /// A capability as a column.
@@ -77,7 +77,7 @@ struct CapabilityColumn {
     width: usize,
 }
 
-fn total(columns: &[CapabilityColumn]) -> usize {
+fn total_width(columns: &[CapabilityColumn]) -> usize {
     columns
         .iter()
         .map(|column| column.width + 2)
@@ -98,12 +98,12 @@ fn is_restricted(comparison: &CapabilityComparison<'_>, index: usize) -> bool {
 }
 
 /// Splits the columns into blocks that fit the available width.
-fn blocks(columns: &[CapabilityColumn], available: usize) -> Vec<&[CapabilityColumn]> {
+fn split_into_blocks(columns: &[CapabilityColumn], available: usize) -> Vec<&[CapabilityColumn]> {
     let mut blocks = Vec::new();
     let mut rest = columns;
     while !rest.is_empty() {
         let fitting_count = (1..=rest.len())
-            .take_while(|count| total(&rest[..*count]) <= available)
+            .take_while(|count| total_width(&rest[..*count]) <= available)
             .last()
             .unwrap_or(1);
         let (block, after) = rest.split_at(fitting_count);
@@ -126,13 +126,13 @@ fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
                 .iter()
                 .map(|requested| requirement_text(requested[index])),
         )
-        .map(|text| width(&text));
-    let name = width(comparison.capabilities[index]);
+        .map(|text| display_width(&text));
+    let name = display_width(comparison.capabilities[index]);
     cells.max().unwrap_or(0).min(MAX_COLUMN_WIDTH).max(name)
 }
 
 /// Returns the row labels: the machine type, the worker pool's requirements, then the flavors.
-fn labels(
+fn row_labels(
     comparison: &CapabilityComparison<'_>,
     legacy: bool,
     has_fallback: bool,
@@ -149,7 +149,7 @@ fn labels(
             }
             SelectionOutcome::One(chosen) if *chosen == index => (MatchStatus::Yes, " selected"),
             SelectionOutcome::Ambiguous(ties) if ties.contains(&index) => {
-                (MatchStatus::Beware, " ambiguous")
+                (MatchStatus::Caveat, " ambiguous")
             }
             _ => (MatchStatus::Yes, ""),
         };
@@ -163,7 +163,7 @@ fn labels(
     labels
 }
 
-fn block(
+fn write_block(
     comparison: &CapabilityComparison<'_>,
     labels: &[(String, Option<MatchStatus>)],
     label_width: usize,
@@ -184,18 +184,18 @@ fn block(
         let cells = columns.iter().map(|column| {
             let index = column.index;
             match (row, &comparison.worker) {
-                (0, _) => cell(&comparison.machine[index], false),
+                (0, _) => build_cell(&comparison.machine[index], false),
                 (1, Some(requested)) => TableCell::from(requirement_text(requested[index])),
                 (row, requested) => {
                     let flavor = &comparison.flavors[row - 1 - usize::from(requested.is_some())];
-                    cell(&flavor.values[index], flavor.clashes[index])
+                    build_cell(&flavor.values[index], flavor.clashes[index])
                 }
             }
         });
         table.row(
             std::iter::once(TableCell::new(
                 label,
-                status.map_or(TextStyle::PLAIN, colour),
+                status.map_or(TextStyle::PLAIN, status_style),
             ))
             .chain(cells),
         );
@@ -205,42 +205,46 @@ fn block(
 
 /// Formats a worker pool's requirement for one capability.
 fn requirement_text(requested: Option<&str>) -> String {
-    requested.map_or_else(|| "any".to_owned(), |value| messages::values(&[value]))
+    requested.map_or_else(
+        || "any".to_owned(),
+        |value| messages::format_values(&[value]),
+    )
 }
 
 fn cell_text(side: &ComparedValues<'_>, clash: bool) -> String {
     let sign = messages::origin_symbol(side.origin);
     let values = match side.origin {
         ValuesOrigin::Defaulted
-            if side.values.len() > 2 && width(&messages::values(&side.values)) > LONG_DEFAULT =>
+            if side.values.len() > 2
+                && display_width(&messages::format_values(&side.values)) > LONG_DEFAULT =>
         {
             format!("all {}", side.values.len())
         }
-        _ => messages::values(&side.values),
+        _ => messages::format_values(&side.values),
     };
     format!("{values}{sign}{}", if clash { " ✗" } else { "" })
 }
 
-fn cell(side: &ComparedValues<'_>, clash: bool) -> TableCell {
+fn build_cell(side: &ComparedValues<'_>, clash: bool) -> TableCell {
     let style = match side.origin {
-        _ if clash => colour(MatchStatus::No),
+        _ if clash => status_style(MatchStatus::No),
         ValuesOrigin::Defaulted | ValuesOrigin::Converted => TextStyle::new(Color::Grey),
         ValuesOrigin::Written => TextStyle::PLAIN,
     };
     TableCell::new(cell_text(side, clash), style)
 }
 
-fn colour(status: MatchStatus) -> TextStyle {
+fn status_style(status: MatchStatus) -> TextStyle {
     match status {
         MatchStatus::Yes => TextStyle::new(Color::Green),
         MatchStatus::No => TextStyle::new(Color::Red),
-        MatchStatus::Beware => TextStyle::new(Color::Yellow),
-        MatchStatus::Idle => TextStyle::PLAIN,
+        MatchStatus::Caveat => TextStyle::new(Color::Yellow),
+        MatchStatus::Inactive => TextStyle::PLAIN,
     }
 }
 
 /// Explains the symbols that appear in the table.
-fn legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
+fn write_legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
     let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
     let origins: BTreeSet<ValuesOrigin> = comparison
         .machine

@@ -22,7 +22,7 @@ pub(crate) struct GroupPair<'p, 'm, 'a, 't> {
 }
 
 /// Returns all combinations, ordered by machine type.
-pub(crate) fn pairs<'p, 'm, 'a, 't>(
+pub(crate) fn list_pairs<'p, 'm, 'a, 't>(
     view: &'p MatchView<'m, 'a, 't>,
 ) -> impl Iterator<Item = GroupPair<'p, 'm, 'a, 't>> {
     view.answers.machines.iter().flat_map(|group| {
@@ -63,7 +63,7 @@ impl GroupPair<'_, '_, '_, '_> {
     }
 
     /// Explains the compatibility result and the flavor selection.
-    pub(crate) fn reasons(&self, view: &MatchView<'_, '_, '_>) -> Document {
+    pub(crate) fn explain(&self, view: &MatchView<'_, '_, '_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
             pairs::write_comparison(view, self.group, self.versions, UNABRIDGED, &mut out);
@@ -85,7 +85,7 @@ pub(crate) fn artifacts_by_region<'m>(
     machine: usize,
     version: usize,
 ) -> Vec<(Vec<&'m str>, MatchStatus, String)> {
-    let results = artifacts::look_up(view, machine, version).into_iter();
+    let results = artifacts::look_up_artifacts(view, machine, version).into_iter();
     let placed = results.map(|regional| {
         let (status, text) = artifacts::describe_lookup(view, (machine, version), &regional);
         (regional.regions, status, text)

@@ -9,7 +9,7 @@ use crate::output::views::match_::printer::{
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the machine types that select a flavor, and those that prefer a different one.
-pub(crate) fn flavor(
+pub(crate) fn render_flavor(
     matcher: &Matcher<'_, '_>,
     version: usize,
     flavor: usize,
@@ -40,10 +40,10 @@ pub(crate) fn flavor(
         let (names, tie) = (names(machines), artifacts::describe_ambiguity(tied));
         if tied.contains(&flavor) {
             let text = format!("for {names}: {tie}");
-            write_status_line(&mut out, 2, MatchStatus::Beware, &text);
+            write_status_line(&mut out, 2, MatchStatus::Caveat, &text);
         } else {
             let text = format!("compatible with {names}, but other flavors are preferred: {tie}");
-            write_status_line(&mut out, 2, MatchStatus::Idle, &text);
+            write_status_line(&mut out, 2, MatchStatus::Inactive, &text);
         }
     }
     for loss in &usage.loses {
@@ -58,7 +58,7 @@ pub(crate) fn flavor(
             names(&loss.machines),
             loss.winner
         );
-        write_status_line(&mut out, 2, MatchStatus::Idle, &text);
+        write_status_line(&mut out, 2, MatchStatus::Inactive, &text);
     }
     let may_win = |(tied, _): &(Vec<usize>, _)| tied.contains(&flavor);
     if usage.wins.is_empty() && !usage.ties.iter().any(may_win) {

@@ -11,7 +11,7 @@ use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, pai
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the compatible images of each machine type.
-pub(super) fn images(
+pub(super) fn write_images(
     view: &MatchView<'_, '_, '_>,
     options: MatchDisplayOptions,
     out: &mut Document,
@@ -29,18 +29,18 @@ pub(super) fn images(
         regions::write_unavailable(view, group.machines[0], 2, options, out);
         for image in &group.images {
             let name = view.image_name(image.image);
-            entry(view, group, image, name, options, out);
+            write_entry(view, group, image, name, options, out);
         }
         if group.images.is_empty() {
             write_status_line(out, 2, MatchStatus::No, "The profile has no images.");
         }
         pairs::write_default(view, group, None, &group.default, 2, out);
     }
-    hint(view, "--image NAME", out);
+    write_hint(view, "--image NAME", out);
 }
 
 /// Lists the compatible machine types of each image.
-pub(super) fn machine_types(
+pub(super) fn write_machine_types(
     view: &MatchView<'_, '_, '_>,
     options: MatchDisplayOptions,
     out: &mut Document,
@@ -52,11 +52,11 @@ pub(super) fn machine_types(
         out.paragraph(0, StyledText::new(name, TextStyle::BOLD));
         for (group, names) in merge_identical_groups(view, position..position + 1, false) {
             let names = options.join_names(&names);
-            entry(view, group, &group.images[position], &names, options, out);
+            write_entry(view, group, &group.images[position], &names, options, out);
             regions::write_unavailable(view, group.machines[0], 4, options, out);
         }
     }
-    hint(view, "--machine-type NAME", out);
+    write_hint(view, "--machine-type NAME", out);
 }
 
 /// Merges the machine type groups with identical output, and returns their members' names.
@@ -71,7 +71,7 @@ fn merge_identical_groups<'v, 'm, 'a, 't>(
             let description = if image.fitting.is_empty() {
                 exclusion_reason(view, group, image)
             } else {
-                marks(view, group, image)
+                status_symbols(view, group, image)
             };
             (
                 image.fitting.clone(),
@@ -102,7 +102,7 @@ fn merge_identical_groups<'v, 'm, 'a, 't>(
 }
 
 /// Returns the status symbols of the versions, for use in the grouping key.
-fn marks(
+fn status_symbols(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -114,7 +114,7 @@ fn marks(
         .collect()
 }
 
-fn entry(
+fn write_entry(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -129,7 +129,7 @@ fn entry(
         return write_status_line(out, 2, status, &format!("{name}: {reason}"));
     }
     let ambiguous = |versions: &&VersionGroup| {
-        pairs::group_status(view, group, versions) == MatchStatus::Beware
+        pairs::group_status(view, group, versions) == MatchStatus::Caveat
     };
     let unclear: BTreeSet<usize> = image
         .groups
@@ -152,14 +152,14 @@ fn entry(
     let default = default_index(matcher, &image.default);
     for (versions, status) in [
         (&clear, MatchStatus::Yes),
-        (&unclear, MatchStatus::Beware),
+        (&unclear, MatchStatus::Caveat),
         (&without_artifact, MatchStatus::No),
     ] {
         let list = VersionList {
             versions,
-            mark: status,
+            status,
             default,
-            same: None,
+            shared_property: None,
         };
         versions::write(view, &list, options, 4, out);
     }
@@ -217,7 +217,7 @@ fn exclusion_reason(
     let reason = if newest.verdict == PairVerdict::OtherArchitecture {
         format!(
             "the flavors support only {}",
-            messages::values(&matcher.versions()[newest.versions[0]].architectures)
+            messages::format_values(&matcher.versions()[newest.versions[0]].architectures)
         )
     } else {
         messages::describe_incompatibility(&compared, matcher.vocabulary().is_empty())
@@ -235,7 +235,7 @@ fn exclusion_reason(
     }
 }
 
-fn hint(view: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
+fn write_hint(view: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
     if (view.answers.machines.iter()).any(|group| !group.images.is_empty()) {
         out.remark(|out| {
             out.blank();

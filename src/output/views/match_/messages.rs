@@ -14,7 +14,7 @@ use crate::output::views::match_::{MatchView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
-pub(super) fn profile(view: &MatchView<'_, '_, '_>, out: &mut Document) {
+pub(super) fn write_heading(view: &MatchView<'_, '_, '_>, out: &mut Document) {
     let mut place = format_document(view.file, view.document);
     if !view.prefix.is_root() {
         place += &format!(", {}", view.prefix);
@@ -39,7 +39,7 @@ pub(super) fn profile(view: &MatchView<'_, '_, '_>, out: &mut Document) {
 }
 
 /// Returns the machine type names of a group.
-pub(super) fn machines<'t>(
+pub(super) fn plain_machine_names<'t>(
     view: &MatchView<'_, '_, 't>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<&'t str> {
@@ -62,11 +62,11 @@ pub(super) fn machine_names(
 }
 
 /// Formats values as a YAML flow sequence.
-pub(super) fn values(values: &[&str]) -> String {
+pub(super) fn format_values(values: &[&str]) -> String {
     format!("[{}]", values.join(", "))
 }
 
-fn capitalised(text: &str) -> String {
+fn capitalize_first(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map_or_else(String::new, |first| {
         first.to_uppercase().chain(chars).collect()
@@ -115,10 +115,10 @@ pub(super) fn describe_incompatibility(
                 format!(
                     "{name} {} is not in {}",
                     machine.join(", "),
-                    values(version)
+                    format_values(version)
                 )
             } else {
-                format!("no flavor has {name} {}", values(machine))
+                format!("no flavor has {name} {}", format_values(machine))
             }
         })
         .collect();
@@ -146,7 +146,7 @@ pub(super) fn clashing_capabilities<'t>(
 
 /// Explains flavor selection step by step, and warns if the operator guide predicts a different
 /// result.
-pub(super) fn selection(
+pub(super) fn write_selection(
     view: &MatchView<'_, '_, '_>,
     machine: usize,
     version: usize,
@@ -161,19 +161,19 @@ pub(super) fn selection(
             2,
             format!("Gardener selects flavor {index}, the only compatible one."),
         ),
-        _ if selection.steps.is_empty() => outcome(&selection.selected, has_fallback, out),
+        _ if selection.steps.is_empty() => write_outcome(&selection.selected, has_fallback, out),
         several => {
             let text = format!(
                 "{} are compatible; their values are compared in the order of \
                  machineCapabilities:",
-                capitalised(&format_flavor_indices(several))
+                capitalize_first(&format_flavor_indices(several))
             );
             out.paragraph(2, text);
             for (number, step) in selection.steps.iter().enumerate() {
-                let text = self::step(view, machine, version, step);
+                let text = self::describe_step(view, machine, version, step);
                 out.paragraph(4, format!("{}. {text}", number + 1));
             }
-            outcome(&selection.selected, has_fallback, out);
+            write_outcome(&selection.selected, has_fallback, out);
         }
     }
     if let Some(documented) = &comparison.documented {
@@ -181,7 +181,7 @@ pub(super) fn selection(
     }
 }
 
-fn outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Document) {
+fn write_outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Document) {
     match selected {
         SelectionOutcome::Nothing => {}
         SelectionOutcome::One(index) if has_fallback => out.paragraph(
@@ -191,16 +191,16 @@ fn outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Document) 
             ),
         ),
         SelectionOutcome::One(index) => {
-            out.paragraph(2, format!("Gardener selects flavor {index}."))
+            out.paragraph(2, format!("Gardener selects flavor {index}."));
         }
         SelectionOutcome::Ambiguous(ties) => {
-            let text = capitalised(&describe_ambiguity(ties)) + ".";
-            write_status_line(out, 2, MatchStatus::Beware, &text);
+            let text = capitalize_first(&describe_ambiguity(ties)) + ".";
+            write_status_line(out, 2, MatchStatus::Caveat, &text);
         }
     }
 }
 
-fn step(
+fn describe_step(
     view: &MatchView<'_, '_, '_>,
     machine: usize,
     version: usize,
@@ -264,7 +264,7 @@ fn write_guide_difference(
         name(&documented.selected),
         name(&actual.selected)
     );
-    write_status_line(out, 2, MatchStatus::Beware, &text);
+    write_status_line(out, 2, MatchStatus::Caveat, &text);
 }
 
 /// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
@@ -306,14 +306,14 @@ pub(super) fn describe_default(
             .selected
         {
             let caveat = ", whose flavors are ambiguous, so machine creation fails";
-            (MatchStatus::Beware, caveat.to_owned())
+            (MatchStatus::Caveat, caveat.to_owned())
         } else if let Some(index) = default_index(matcher, default)
             && !view.can_start(machine, index)
         {
             describe_start_failure(view, machine, index)
         } else if only_deprecated {
             let caveat = format!(", which is {state}: no supported version is compatible");
-            (MatchStatus::Beware, caveat)
+            (MatchStatus::Caveat, caveat)
         } else {
             (MatchStatus::Yes, String::new())
         };
@@ -342,7 +342,7 @@ fn describe_start_failure(
             no_image("the provider webhook rejects the Shoot"),
         )
     } else {
-        (MatchStatus::Beware, no_image("machine creation fails"))
+        (MatchStatus::Caveat, no_image("machine creation fails"))
     }
 }
 

@@ -27,8 +27,8 @@ use crate::gardener::matching::{
 use crate::output::Document;
 
 pub use artifacts::ArtifactContext;
-pub(crate) use artifacts::by_machine_type as artifacts;
-pub(crate) use flavors::flavor;
+pub(crate) use artifacts::render_by_machine_type as artifacts;
+pub(crate) use flavors::render_flavor;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 
 pub(crate) use printer::MatchStatus;
@@ -111,7 +111,11 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
     /// Returns whether a compatible version can start in a requested region.
     fn can_start(&self, machine: usize, version: usize) -> bool {
         !self.in_regions
-            || regions::can_start(self, machine, &artifacts::look_up(self, machine, version))
+            || regions::can_start(
+                self,
+                machine,
+                &artifacts::look_up_artifacts(self, machine, version),
+            )
     }
 }
 
@@ -137,13 +141,16 @@ pub struct QuietColumns {
 
 /// Renders the results for a terminal.
 #[must_use]
-pub(crate) fn text(views: &[MatchView<'_, '_, '_>], options: MatchDisplayOptions) -> Document {
+pub(crate) fn render_text(
+    views: &[MatchView<'_, '_, '_>],
+    options: MatchDisplayOptions,
+) -> Document {
     let mut out = Document::default();
     for (index, view) in views.iter().enumerate() {
         if index > 0 {
             out.blank();
         }
-        messages::profile(view, &mut out);
+        messages::write_heading(view, &mut out);
         if let Some(bastion) = &view.bastion {
             bastion::write(view, bastion, options, &mut out);
             continue;
@@ -154,10 +161,12 @@ pub(crate) fn text(views: &[MatchView<'_, '_, '_>], options: MatchDisplayOptions
             QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
                 pairs::write(view, options, &mut out);
             }
-            QueriedSide::MachineType => listing::images(view, options, &mut out),
-            QueriedSide::Pairs if images > machines => listing::images(view, options, &mut out),
+            QueriedSide::MachineType => listing::write_images(view, options, &mut out),
+            QueriedSide::Pairs if images > machines => {
+                listing::write_images(view, options, &mut out);
+            }
             QueriedSide::Pairs | QueriedSide::Image => {
-                listing::machine_types(view, options, &mut out);
+                listing::write_machine_types(view, options, &mut out);
             }
         }
     }
@@ -184,7 +193,7 @@ pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
             String::new()
         };
         if let Some(bastion) = &view.bastion {
-            bastion::quiet(view, bastion, &lead, &mut out);
+            bastion::write_quiet(view, bastion, &lead, &mut out);
             continue;
         }
         let mut lines = String::new();

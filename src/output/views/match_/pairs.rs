@@ -32,13 +32,13 @@ pub(super) fn write(
         }
         for image in &group.images {
             out.blank();
-            pair(view, group, image, options, out);
+            write_pair(view, group, image, options, out);
         }
         write_default(view, group, None, &group.default, 0, out);
     }
 }
 
-fn pair(
+fn write_pair(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -65,9 +65,9 @@ fn pair(
         out.blank();
         let list = VersionList {
             versions: &versions.versions,
-            mark: group_status(view, group, versions),
+            status: group_status(view, group, versions),
             default: default_index(view.matcher, &image.default),
-            same: Some(same),
+            shared_property: Some(same),
         };
         versions::write(view, &list, options, 2, out);
         write_selection(view, group, versions, options, out);
@@ -82,7 +82,7 @@ pub(super) fn image_status(
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
-    let (status, description) = by_capabilities(view, group, image);
+    let (status, description) = capability_status(view, group, image);
     let machine = group.machines[0];
     let mut compatible = image.fitting.iter();
     // With `--region`, a version must also be able to start there.
@@ -96,7 +96,7 @@ pub(super) fn image_status(
     }
 }
 
-fn by_capabilities(
+fn capability_status(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -118,11 +118,14 @@ fn by_capabilities(
         (MatchStatus::Yes, "compatible")
     } else if !compatible.is_empty() {
         (
-            MatchStatus::Beware,
+            MatchStatus::Caveat,
             "compatible, but the flavors are ambiguous, so machine creation fails",
         )
     } else if any(PairVerdict::Fits) {
-        (MatchStatus::Idle, "compatible only with inactive versions")
+        (
+            MatchStatus::Inactive,
+            "compatible only with inactive versions",
+        )
     } else if any(PairVerdict::UnknownArchitecture) {
         (
             MatchStatus::No,
@@ -161,7 +164,7 @@ pub(super) fn write_comparison(
     let legacy = matcher.vocabulary().is_empty();
     let compared = matcher.compare(view.origins, machine, version);
     let has_fallback = compared.selection.compatible.len() > 1
-        && artifacts::any_fallback(view, machine, &versions.versions);
+        && artifacts::has_fallback_flavor(view, machine, &versions.versions);
     if !compared.flavors.is_empty() {
         comparison::write(&compared, legacy, has_fallback, options, out);
     }
@@ -180,7 +183,7 @@ pub(super) fn write_comparison(
             let text = format!(
                 "The capabilities match, but the API server also checks the flavors' \
                  architectures, and {} does not include {}.",
-                messages::values(&image_version.architectures),
+                messages::format_values(&image_version.architectures),
                 matcher.machines()[machine].architecture.unwrap_or_default()
             );
             write_status_line(out, 2, MatchStatus::No, &text);
@@ -194,7 +197,7 @@ pub(super) fn write_comparison(
         PairVerdict::Fits => {}
     }
     if !legacy {
-        messages::selection(view, machine, version, &compared, has_fallback, out);
+        messages::write_selection(view, machine, version, &compared, has_fallback, out);
         if options.explain {
             bit_table::write(view, (machine, version), &compared.selection, options, out);
         }
@@ -215,7 +218,7 @@ pub(super) fn group_status(
     match versions.verdict {
         _ if !group.usable => MatchStatus::No,
         PairVerdict::Fits if matches!(result.selected, SelectionOutcome::Ambiguous(_)) => {
-            MatchStatus::Beware
+            MatchStatus::Caveat
         }
         PairVerdict::Fits => MatchStatus::Yes,
         PairVerdict::Incompatible

@@ -15,9 +15,9 @@ const SHOWN_NAMES: usize = 6;
 pub(crate) enum MatchStatus {
     Yes,
     /// Compatible, with a caveat.
-    Beware,
+    Caveat,
     /// Compatible, but expired or not yet available.
-    Idle,
+    Inactive,
     No,
 }
 
@@ -25,8 +25,8 @@ impl MatchStatus {
     pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Yes => "✓",
-            Self::Beware => "!",
-            Self::Idle => "–",
+            Self::Caveat => "!",
+            Self::Inactive => "–",
             Self::No => "✗",
         }
     }
@@ -34,8 +34,8 @@ impl MatchStatus {
     pub(crate) fn style(self) -> TextStyle {
         match self {
             Self::Yes => TextStyle::new(Color::Green).bold(),
-            Self::Beware => TextStyle::new(Color::Yellow).bold(),
-            Self::Idle => TextStyle::DIMMED,
+            Self::Caveat => TextStyle::new(Color::Yellow).bold(),
+            Self::Inactive => TextStyle::DIMMED,
             Self::No => TextStyle::new(Color::Red).bold(),
         }
     }

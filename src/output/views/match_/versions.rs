@@ -9,7 +9,7 @@ use crate::base::sanitize::escape_line;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, IndexedImageVersion, Matcher};
 use crate::output::views::match_::printer::{MatchStatus, version_name};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView};
-use crate::output::wrap::width;
+use crate::output::wrap::display_width;
 use crate::output::{Document, StyledText};
 
 /// Longer runs of versions with the same classification are summarized.
@@ -17,7 +17,7 @@ const SHOWN: usize = 3;
 
 /// One version, or a summary of several.
 struct VersionLine {
-    mark: MatchStatus,
+    status: MatchStatus,
     version: String,
     description: String,
 }
@@ -27,11 +27,11 @@ pub(super) struct VersionList<'l> {
     /// Version indexes, newest first.
     pub versions: &'l [usize],
     /// The status of the active versions.
-    pub mark: MatchStatus,
+    pub status: MatchStatus,
     /// The version to label as the default.
     pub default: Option<usize>,
     /// The shared property to mention in a summary line, such as `flavors`.
-    pub same: Option<&'static str>,
+    pub shared_property: Option<&'static str>,
 }
 
 /// Writes one line per version or summary.
@@ -52,7 +52,7 @@ pub(super) fn write(
             states.push(state);
         }
     }
-    states.sort_by_key(|state| rank(*state));
+    states.sort_by_key(|state| display_rank(*state));
     for state in states {
         let group: Vec<usize> = list
             .versions
@@ -73,12 +73,12 @@ pub(super) fn write(
     }
     let column = lines
         .iter()
-        .map(|line| width(&line.version))
+        .map(|line| display_width(&line.version))
         .max()
         .unwrap_or(0);
     for line in lines {
-        let pad = column + 2 - width(&line.version);
-        let fits = indent + 4 + column + width(&line.description) <= options.width;
+        let pad = column + 2 - display_width(&line.version);
+        let fits = indent + 4 + column + display_width(&line.description) <= options.width;
         let description = if fits {
             format!("{:pad$}{}", "", line.description)
         } else {
@@ -86,7 +86,7 @@ pub(super) fn write(
         };
         out.line([
             " ".repeat(indent).into(),
-            line.mark.span(),
+            line.status.span(),
             StyledText::from(format!(" {}{description}", line.version)),
         ]);
         if !fits {
@@ -112,7 +112,7 @@ fn version_line(
         describe_lifecycle(&matcher.versions()[index].version.expirable, now)
     );
     VersionLine {
-        mark: mark_now(list.mark, matcher.current(index, now)),
+        status: current_status(list.status, matcher.current(index, now)),
         version: escape_line(&version).into_owned(),
         description: escape_line(&description).into_owned(),
     }
@@ -126,7 +126,7 @@ fn summary_line(
     now: Time,
 ) -> VersionLine {
     let same = list
-        .same
+        .shared_property
         .map_or_else(String::new, |property| format!(", same {property}"));
     let last = versions
         .last()
@@ -135,29 +135,33 @@ fn summary_line(
     let dates: BTreeSet<Time> = versions
         .iter()
         .filter_map(|index| {
-            upcoming(&matcher.versions()[*index].version.expirable, now)
+            upcoming_changes(&matcher.versions()[*index].version.expirable, now)
                 .first()
                 .map(|next| next.0)
         })
         .collect();
     match (dates.first(), dates.last()) {
         (Some(first), Some(last)) if first == last => {
-            description += &format!("; next change {}", date(*first));
+            description += &format!("; next change {}", format_time(*first));
         }
         (Some(first), Some(last)) => {
-            description += &format!("; next changes {} to {}", date(*first), date(*last));
+            description += &format!(
+                "; next changes {} to {}",
+                format_time(*first),
+                format_time(*last)
+            );
         }
         _ => {}
     }
     VersionLine {
-        mark: mark_now(list.mark, state),
+        status: current_status(list.status, state),
         version: format!("… and {} more{same}", versions.len()),
         description: escape_line(&description).into_owned(),
     }
 }
 
 /// Returns the display order of a classification.
-fn rank(state: CurrentClassification<'_>) -> usize {
+fn display_rank(state: CurrentClassification<'_>) -> usize {
     match state {
         CurrentClassification::Known(Classification::Supported) => 0,
         CurrentClassification::Unknown(_) => 1,
@@ -168,11 +172,11 @@ fn rank(state: CurrentClassification<'_>) -> usize {
     }
 }
 
-fn mark_now(status: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
+fn current_status(status: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
     if state.is_active() || status == MatchStatus::No {
         status
     } else {
-        MatchStatus::Idle
+        MatchStatus::Inactive
     }
 }
 
@@ -183,7 +187,7 @@ fn classification_name(state: CurrentClassification<'_>) -> String {
     }
 }
 
-fn upcoming<'t>(
+fn upcoming_changes<'t>(
     version: &ExpirableVersion<'t>,
     now: Time,
 ) -> Vec<(Time, CurrentClassification<'t>)> {
@@ -200,20 +204,23 @@ pub(crate) fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> S
     let mut text = classification_name(version.classification_at(now));
     let changes = version.transitions();
     if let Some((since, _)) = changes.iter().rev().find(|change| change.0 < now) {
-        text += &format!(" since {}", date(*since));
+        text += &format!(" since {}", format_time(*since));
     }
-    for (from, to) in upcoming(version, now) {
+    for (from, to) in upcoming_changes(version, now) {
         text += &if to == Classification::Expired {
-            format!(", expires {}", date(from).trim_end_matches("T23:59:59Z"))
+            format!(
+                ", expires {}",
+                format_time(from).trim_end_matches("T23:59:59Z")
+            )
         } else {
-            format!(", {} from {}", classification_name(to), date(from))
+            format!(", {} from {}", classification_name(to), format_time(from))
         };
     }
     text
 }
 
 /// Formats a time, omitting the time of day at midnight.
-fn date(time: Time) -> String {
+fn format_time(time: Time) -> String {
     let text = time.to_string();
     text.strip_suffix("T00:00:00Z")
         .map(str::to_owned)

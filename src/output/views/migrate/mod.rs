@@ -23,11 +23,11 @@ pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, United
 pub const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum length of lists in text output.
-const SHOWN: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// Counts the omitted entries of a list.
-fn more(total: usize) -> Option<String> {
-    let omitted = total.saturating_sub(SHOWN);
+fn describe_omitted(total: usize) -> Option<String> {
+    let omitted = total.saturating_sub(MAX_LISTED);
     (omitted > 0).then(|| format!("  and {omitted} more (see --format json)"))
 }
 
@@ -239,13 +239,13 @@ pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> Mig
 }
 
 /// Lists the risks of a migration for the Shoots in the input.
-pub(crate) fn risks(assessment: &Assessment<'_>, sources: &Sources) -> Document {
-    let mut report = EditEffects::assessed(assessment, sources).report();
+pub(crate) fn render_risks(assessment: &Assessment<'_>, sources: &Sources) -> Document {
+    let mut report = EditEffects::from_assessment(assessment, sources).report();
     report
         .entries
         .retain(|entry| entry.section == Category::Risk);
     report.document(ReportExtent {
-        max_impacts: SHOWN,
+        max_impacts: MAX_LISTED,
         only_impacts: true,
     })
 }
@@ -272,7 +272,7 @@ pub fn lines(migration: &ProfileMigration) -> Vec<String> {
             Some(_) => "nothing changes in this stage".to_owned(),
             None => "nothing is left to migrate".to_owned(),
         });
-        suggestions::lines(&migration.suggestions, &mut lines);
+        suggestions::describe_suggestions(&migration.suggestions, &mut lines);
         return lines;
     };
     let definition =
@@ -290,7 +290,7 @@ pub fn lines(migration: &ProfileMigration) -> Vec<String> {
             entries => format!("{entries} entries"),
         }
     ));
-    suggestions::lines(&migration.suggestions, &mut lines);
+    suggestions::describe_suggestions(&migration.suggestions, &mut lines);
     lines.extend(changes.lost.iter().map(|lost| format!("dropped: {lost}")));
     lines.extend(
         changes
@@ -323,7 +323,7 @@ fn add_verification(
         }
     ));
     let listed = if changed.is_empty() { gained } else { changed };
-    for difference in listed.iter().take(SHOWN) {
+    for difference in listed.iter().take(MAX_LISTED) {
         let region = if difference.region.is_empty() {
             String::new()
         } else {
@@ -341,7 +341,7 @@ fn add_verification(
             difference.cause.words()
         ));
     }
-    lines.extend(more(listed.len()));
+    lines.extend(describe_omitted(listed.len()));
     let (update, create) = match &migration.stage {
         Some(_) => (
             "as an update of the previous stage",
@@ -354,8 +354,13 @@ fn add_verification(
             lines.push(format!("{operation}: no errors"));
         } else {
             lines.push(format!("{operation}: {}", pluralize(errors.len(), "error")));
-            lines.extend(errors.iter().take(SHOWN).map(|error| format!("  {error}")));
-            lines.extend(more(errors.len()));
+            lines.extend(
+                errors
+                    .iter()
+                    .take(MAX_LISTED)
+                    .map(|error| format!("  {error}")),
+            );
+            lines.extend(describe_omitted(errors.len()));
         }
     }
     lines.extend(

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::SHOWN;
+use super::MAX_LISTED;
 use crate::analysis::messages::{self, pluralize};
 use crate::ops::migrate::{PoolChange, PoolImageResult, PoolVerification};
 
@@ -114,7 +114,7 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
             }
         ));
     }
-    lines.extend(pools.changes.iter().take(SHOWN).map(|change| {
+    lines.extend(pools.changes.iter().take(MAX_LISTED).map(|change| {
         format!(
             "  worker pool {} of {}: {} before, {} now",
             messages::quoted(&change.pool),
@@ -124,11 +124,11 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
                 &change.file,
                 change.document
             ),
-            text(&change.before),
-            text(&change.after)
+            describe_pool_image(&change.before),
+            describe_pool_image(&change.after)
         )
     }));
-    lines.extend(super::more(pools.changes.len()));
+    lines.extend(super::describe_omitted(pools.changes.len()));
     lines.extend(unjudged_line(pools));
     lines
 }
@@ -137,8 +137,8 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
 #[must_use]
 pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
     let count = pools.unjudged.len();
-    let names = messages::truncate_list(&pools.unjudged, SHOWN, "and ").join(", ");
-    let hint = if count > SHOWN {
+    let names = messages::truncate_list(&pools.unjudged, MAX_LISTED, "and ").join(", ");
+    let hint = if count > MAX_LISTED {
         " (see --format json)"
     } else {
         ""
@@ -148,7 +148,7 @@ pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
 }
 
 /// `linux 1.0.0 with ami a`
-fn text(result: &PoolImageResult) -> String {
+fn describe_pool_image(result: &PoolImageResult) -> String {
     let artifact = match &result.artifact {
         Some(Ok(artifact)) => format!(" with {artifact}"),
         Some(Err(reason)) => format!(" without an image reference ({reason})"),

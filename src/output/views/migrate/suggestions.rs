@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::SHOWN;
+use super::MAX_LISTED;
 use crate::analysis::messages;
 use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
@@ -93,7 +93,7 @@ impl<'a> UnitedReport<'a> {
 }
 
 /// Describes the suggestions as text.
-pub(super) fn lines(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String>) {
+pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String>) {
     for suggestion in suggestions {
         let name = &suggestion.axis.name;
         let definition = format!("{name} [{}]", suggestion.axis.values.join(", "));
@@ -105,10 +105,10 @@ pub(super) fn lines(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String
         for (value, names) in &suggestion.machine_types {
             lines.push(format!(
                 "  {value} for machine types {}",
-                messages::quoted_short_list(names.iter().map(String::as_str), SHOWN)
+                messages::quoted_short_list(names.iter().map(String::as_str), MAX_LISTED)
             ));
         }
-        for merge in suggestion.united.iter().take(SHOWN) {
+        for merge in suggestion.united.iter().take(MAX_LISTED) {
             let members = merge.members.iter();
             let members: Vec<String> = members
                 .map(|(version, value)| format!("`{version}` ({value})"))
@@ -135,7 +135,7 @@ pub(super) fn lines(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String
                 });
             }
         }
-        lines.extend(super::more(suggestion.united.len()));
+        lines.extend(super::describe_omitted(suggestion.united.len()));
         lines.extend(
             suggestion
                 .hurdles

@@ -47,10 +47,10 @@ pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
                     rule(pool.version),
                     pool.classification.map_or("", |state| state.as_str()),
                     &flavor_cell(shoot.used_flavor(index).as_ref()),
-                    &messages::artifact(pool),
-                    word(pool.admitted),
+                    &messages::format_artifact(pool),
+                    format_admission(pool.admitted),
                     &reasons.join("; "),
-                    word(shoot.admitted),
+                    format_admission(shoot.admitted),
                     &shoot_values,
                 ],
             );
@@ -59,7 +59,7 @@ pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
     out
 }
 
-fn word(admitted: AdmissionResult) -> &'static str {
+fn format_admission(admitted: AdmissionResult) -> &'static str {
     match admitted {
         AdmissionResult::Yes => "true",
         AdmissionResult::No => "false",

@@ -58,7 +58,7 @@ pub(crate) fn explain_pools(
                 };
                 let (lookup, file) = ((&matcher, catalog.as_ref()), shoot.profile_place.file);
                 let view = MatchView::new((profile, &written), lookup, entries, query, file);
-                for pair in explanations::pairs(&view) {
+                for pair in explanations::list_pairs(&view) {
                     pair.write_selection(&view, width, out);
                 }
             }

@@ -157,26 +157,26 @@ pub fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v>
     ResolveReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        shoots: shoots.iter().map(shoot).collect(),
+        shoots: shoots.iter().map(convert_shoot).collect(),
     }
 }
 
 codes!(AdmissionResult { Self::Yes => "yes", Self::No => "no", Self::Unknown(_) => "unknown" });
 
-fn set(text: &str) -> Option<&str> {
+fn non_empty(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-fn shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
+fn convert_shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
     let profile = &shoot.profile;
     JsonShoot {
-        namespace: set(shoot.namespace),
+        namespace: non_empty(shoot.namespace),
         name: shoot.name,
         file: shoot.place.file,
         document: shoot.place.document,
         profile: JsonProfile {
             kind: profile.kind.as_str(),
-            namespace: set(profile.namespace),
+            namespace: non_empty(profile.namespace),
             name: profile.name,
         },
         admitted: shoot.admitted == AdmissionResult::Yes,
@@ -185,17 +185,17 @@ fn shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
         refusals: shoot
             .refusals
             .iter()
-            .map(|error| refusal(shoot, error))
+            .map(|error| convert_rejection(shoot, error))
             .collect(),
         kubernetes: shoot.kubernetes,
         pools: (0..shoot.pools.len())
-            .map(|index| pool(shoot, index))
+            .map(|index| convert_pool(shoot, index))
             .collect(),
-        filled: shoot.filled.iter().map(filled).collect(),
+        filled: shoot.filled.iter().map(convert_default).collect(),
     }
 }
 
-fn pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
+fn convert_pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
     let (pool, fallback) = (&shoot.pools[index], shoot.flavor_fallback(index));
     let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), SelectionOutcome::parts);
     JsonPool {
@@ -224,15 +224,18 @@ fn pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
     }
 }
 
-fn filled(default: &DefaultedField<'_>) -> JsonFilled {
+fn convert_default(default: &DefaultedField<'_>) -> JsonFilled {
     JsonFilled {
-        field: whole_path(default),
-        value: messages::value(default.value),
+        field: format_full_path(default),
+        value: messages::format_value(default.value),
         rule: default.rule,
     }
 }
 
-fn refusal<'v>(shoot: &'v ResolvedShoot<'_>, error: &'v ShootRejection) -> JsonRefusal<'v> {
+fn convert_rejection<'v>(
+    shoot: &'v ResolvedShoot<'_>,
+    error: &'v ShootRejection,
+) -> JsonRefusal<'v> {
     JsonRefusal {
         pool: error
             .pool
@@ -246,7 +249,7 @@ fn refusal<'v>(shoot: &'v ResolvedShoot<'_>, error: &'v ShootRejection) -> JsonR
 }
 
 /// Returns the full path of a defaulted field.
-fn whole_path(filled: &DefaultedField<'_>) -> String {
+fn format_full_path(filled: &DefaultedField<'_>) -> String {
     let mut text = String::new();
     for step in &filled.path {
         match step {

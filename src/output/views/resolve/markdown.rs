@@ -6,19 +6,19 @@ use crate::output::views::resolve::messages;
 use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
 /// Renders resolved Shoots for Markdown.
-pub(crate) fn document(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+pub(crate) fn render_markdown(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
     for shoot in shoots {
-        out.heading(messages::title(shoot));
-        out.paragraph(0, messages::subtitle(shoot));
+        out.heading(messages::format_title(shoot));
+        out.paragraph(0, messages::format_subtitle(shoot));
         let mut table = DocumentTable::new(messages::HEADING, ColumnWidths::Natural);
         for index in 0..shoot.pools.len() {
-            table.row(messages::cells(shoot, index));
+            table.row(messages::format_cells(shoot, index));
         }
         if !table.rows.is_empty() {
             out.push(DocumentBlock::Table(table));
         }
-        out.paragraph(0, messages::verdict(shoot));
+        out.paragraph(0, messages::describe_verdict(shoot));
         let warnings = shoot.pools.iter().enumerate().flat_map(|(index, pool)| {
             messages::pool_warnings(shoot, index)
                 .into_iter()
@@ -30,7 +30,7 @@ pub(crate) fn document(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) 
         out.list(rejections.chain(warnings));
         details(shoot, &mut out);
     }
-    if let Some(legend) = messages::legend(shoots) {
+    if let Some(legend) = messages::describe_legend(shoots) {
         out.remark(|out| out.paragraph(0, legend));
     } else {
         out.blank();

@@ -35,7 +35,7 @@ pub(crate) fn describe_default(field: ResolvedValue<'_>) -> Option<String> {
 }
 
 /// Formats a defaulted value.
-pub(super) fn value(value: DefaultedValue<'_>) -> String {
+pub(super) fn format_value(value: DefaultedValue<'_>) -> String {
     match value {
         DefaultedValue::Text(text) => text.to_owned(),
         DefaultedValue::Bool(value) => value.to_string(),
@@ -44,7 +44,7 @@ pub(super) fn value(value: DefaultedValue<'_>) -> String {
 }
 
 /// Explains the defaulted cells of a pool, if it has any.
-pub(super) fn rules(pool: &ResolvedPool<'_>) -> Option<String> {
+pub(super) fn describe_pool_defaults(pool: &ResolvedPool<'_>) -> Option<String> {
     let own = pool.kubernetes.rule.filter(|_| pool.own_kubernetes);
     let rules = [
         (own, "Kubernetes"),
@@ -69,9 +69,13 @@ fn mark_defaulted(field: ResolvedValue<'_>) -> String {
 }
 
 /// Explains the asterisk, if any displayed value has one.
-pub(super) fn legend(shoots: &[ResolvedShoot<'_>]) -> Option<&'static str> {
+pub(super) fn describe_legend(shoots: &[ResolvedShoot<'_>]) -> Option<&'static str> {
     let is_marked = |shoot: &ResolvedShoot<'_>| {
-        shoot.kubernetes.rule.is_some() || shoot.pools.iter().any(|pool| rules(pool).is_some())
+        shoot.kubernetes.rule.is_some()
+            || shoot
+                .pools
+                .iter()
+                .any(|pool| describe_pool_defaults(pool).is_some())
     };
     shoots
         .iter()
@@ -80,7 +84,7 @@ pub(super) fn legend(shoots: &[ResolvedShoot<'_>]) -> Option<&'static str> {
 }
 
 /// Returns a pool's table cells, in the order of [`HEADING`].
-pub(super) fn cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 9] {
+pub(super) fn format_cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 9] {
     let pool = &shoot.pools[index];
     let mut version = mark_defaulted(pool.version);
     match pool.classification {
@@ -97,7 +101,7 @@ pub(super) fn cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 9] {
         mark_defaulted(pool.image),
         version,
         artifacts::flavor_cell(shoot.used_flavor(index).as_ref()),
-        short_artifact_name(&artifact(pool)).to_owned(),
+        short_artifact_name(&format_artifact(pool)).to_owned(),
         pool.admitted.code().to_owned(),
     ]
 }
@@ -116,12 +120,12 @@ pub(super) const HEADING: [&str; 9] = [
 ];
 
 /// Returns the artifact, or the reason why it is missing.
-pub(super) fn artifact(pool: &ResolvedPool<'_>) -> String {
+pub(super) fn format_artifact(pool: &ResolvedPool<'_>) -> String {
     artifacts::provider_image_cell(pool.artifact.as_ref())
 }
 
 /// `Shoot garden-x/a (shoot.yaml)`
-pub(super) fn title(shoot: &ResolvedShoot<'_>) -> String {
+pub(super) fn format_title(shoot: &ResolvedShoot<'_>) -> String {
     messages::describe_shoot(
         shoot.namespace,
         shoot.name,
@@ -131,7 +135,7 @@ pub(super) fn title(shoot: &ResolvedShoot<'_>) -> String {
 }
 
 /// Describes the profile, the reference time, the region and the control plane version.
-pub(super) fn subtitle(shoot: &ResolvedShoot<'_>) -> String {
+pub(super) fn format_subtitle(shoot: &ResolvedShoot<'_>) -> String {
     let profile = format!(
         "{} ({}) as of {}",
         shoot.profile,
@@ -154,7 +158,7 @@ pub(super) fn subtitle(shoot: &ResolvedShoot<'_>) -> String {
 }
 
 /// States the admission result.
-pub(super) fn verdict(shoot: &ResolvedShoot<'_>) -> &'static str {
+pub(super) fn describe_verdict(shoot: &ResolvedShoot<'_>) -> &'static str {
     match shoot.admitted {
         AdmissionResult::Yes => {
             "The API server would accept the Shoot (checks that need a cluster were not run)."

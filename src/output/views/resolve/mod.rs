@@ -10,6 +10,6 @@ mod text;
 pub use csv::csv;
 pub(crate) use explanation::explain_pools;
 pub use json::{ResolveReport, SCHEMA_VERSION, json};
-pub(crate) use markdown::document as markdown;
+pub(crate) use markdown::render_markdown as markdown;
 pub(crate) use messages::describe_default;
-pub(crate) use text::{document as text, pool};
+pub(crate) use text::{render_pool, render_text as text};

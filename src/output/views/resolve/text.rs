@@ -11,29 +11,29 @@ use crate::output::{
 const INDENT: usize = 2;
 
 /// Renders the results for a terminal.
-pub(crate) fn document(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+pub(crate) fn render_text(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
     for (index, resolved) in shoots.iter().enumerate() {
         if index > 0 {
             out.blank();
         }
-        shoot(resolved, None, &mut out);
+        write_shoot(resolved, None, &mut out);
         details(resolved, &mut out);
     }
-    legend(shoots, &mut out);
+    write_legend(shoots, &mut out);
     out
 }
 
 /// Renders the worker pool at index `index`.
-pub(crate) fn pool(resolved: &ResolvedShoot<'_>, index: usize) -> Document {
+pub(crate) fn render_pool(resolved: &ResolvedShoot<'_>, index: usize) -> Document {
     let mut out = Document::default();
-    shoot(resolved, Some(index), &mut out);
-    legend(std::slice::from_ref(resolved), &mut out);
+    write_shoot(resolved, Some(index), &mut out);
+    write_legend(std::slice::from_ref(resolved), &mut out);
     out
 }
 
-fn legend(shoots: &[ResolvedShoot<'_>], out: &mut Document) {
-    if let Some(legend) = messages::legend(shoots) {
+fn write_legend(shoots: &[ResolvedShoot<'_>], out: &mut Document) {
+    if let Some(legend) = messages::describe_legend(shoots) {
         out.remark(|out| {
             out.blank();
             out.wrapped(0, legend);
@@ -42,14 +42,14 @@ fn legend(shoots: &[ResolvedShoot<'_>], out: &mut Document) {
 }
 
 /// Writes a Shoot with all its pools, or only the one at index `only`.
-fn shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
-    out.heading(messages::title(shoot));
-    out.wrapped(0, messages::subtitle(shoot));
+fn write_shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
+    out.heading(messages::format_title(shoot));
+    out.wrapped(0, messages::format_subtitle(shoot));
     out.blank();
     let mut rows = Vec::new();
     let pools = shoot.pools.iter().enumerate();
     for (index, pool) in pools.filter(|(index, _)| only.is_none_or(|only| only == *index)) {
-        let [cells @ .., admitted] = messages::cells(shoot, index);
+        let [cells @ .., admitted] = messages::format_cells(shoot, index);
         let style = match pool.admitted {
             AdmissionResult::Yes => TextStyle::new(Color::Green),
             AdmissionResult::No => TextStyle::new(Color::Red).bold(),
@@ -65,12 +65,15 @@ fn shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
         let warnings = messages::pool_warnings(shoot, index)
             .into_iter()
             .map(|text| format!("! {text}"));
-        if let Some(rules) = messages::rules(pool) {
-            let rules = vec![paragraph(2 * INDENT, rules)];
+        if let Some(rules) = messages::describe_pool_defaults(pool) {
+            let rules = vec![wrapped_paragraph(2 * INDENT, rules)];
             rows.push(GridRow::Between(DocumentBlock::Remark(rules)));
         }
-        let below = shoot.rejections(Some(index)).map(refusal).chain(warnings);
-        rows.extend(below.map(|text| GridRow::Between(paragraph(2 * INDENT, text))));
+        let below = shoot
+            .rejections(Some(index))
+            .map(format_rejection)
+            .chain(warnings);
+        rows.extend(below.map(|text| GridRow::Between(wrapped_paragraph(2 * INDENT, text))));
     }
     out.push(DocumentBlock::Grid(Grid {
         heading: &messages::HEADING,
@@ -80,9 +83,9 @@ fn shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
         indent: INDENT,
         rows,
     }));
-    out.wrapped(0, messages::verdict(shoot));
+    out.wrapped(0, messages::describe_verdict(shoot));
     for error in shoot.rejections(None) {
-        out.wrapped(INDENT, refusal(error));
+        out.wrapped(INDENT, format_rejection(error));
     }
     // Errors in hidden pools also explain the verdict.
     let hidden = shoot.pools.iter().enumerate();
@@ -96,11 +99,11 @@ fn shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
     }
 }
 
-fn refusal(error: &ShootRejection) -> String {
+fn format_rejection(error: &ShootRejection) -> String {
     format!("✗ {}", messages::describe_rejection(error))
 }
 
-fn paragraph(indent: usize, text: String) -> DocumentBlock {
+fn wrapped_paragraph(indent: usize, text: String) -> DocumentBlock {
     DocumentBlock::Paragraph(Paragraph {
         text: text.into(),
         first: indent,

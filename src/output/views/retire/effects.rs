@@ -1,6 +1,6 @@
 //! Describes the next edit and its effect on other Shoots.
 
-use super::{NAMED, RetireReport, list_names};
+use super::{MAX_NAMES, RetireReport, list_names};
 use crate::analysis::messages;
 use crate::analysis::uses::entry_title;
 use crate::base::model::time::Time;
@@ -30,7 +30,7 @@ impl RetireReport<'_> {
                     .collect();
                 format!(
                     "removed {title} from {}",
-                    messages::join_truncated(&children, NAMED, NAMED)
+                    messages::join_truncated(&children, MAX_NAMES, MAX_NAMES)
                 )
             }
         }

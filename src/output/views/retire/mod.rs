@@ -29,7 +29,7 @@ pub(crate) use notifications::Notifications;
 pub const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum number of versions or Shoots listed in a sentence.
-const NAMED: usize = 8;
+const MAX_NAMES: usize = 8;
 const MAX_UNREADABLE_FIELDS: usize = 3;
 /// The remedy for a missing upgrade path.
 pub(crate) const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
@@ -321,7 +321,7 @@ impl<'a> RetireReport<'a> {
             is_unannounced_removal: details.is_unannounced_removal,
             diff: changes.map(EditEffects::json),
         };
-        report.steps = report.steps(plan);
+        report.steps = report.list_steps(plan);
         report
     }
 
@@ -344,7 +344,7 @@ impl<'a> RetireReport<'a> {
             self.profile.place.file,
             self.line
         ));
-        out.wrapped(0, self.summary(plan));
+        out.wrapped(0, self.describe_summary(plan));
         let warnings = [
             self.unannounced_removal_warning(),
             self.upgrade_path_warning(),
@@ -362,7 +362,7 @@ impl<'a> RetireReport<'a> {
                     breaks: true,
                     ..Paragraph::default()
                 }));
-                if let Some(edit) = self.edit_of(step.code) {
+                if let Some(edit) = self.next_edit(step.code) {
                     let is_last = index + 1 == self.steps.len();
                     edit.explain_obstacles(step.code, is_last, out);
                 }
@@ -383,7 +383,7 @@ impl<'a> RetireReport<'a> {
             out.wrapped(0, caveat);
         }
         if !self.others.is_empty() && !self.shoots.is_empty() {
-            let names = join_truncated(self.others.iter(), NAMED, NAMED);
+            let names = join_truncated(self.others.iter(), MAX_NAMES, MAX_NAMES);
             out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}.")));
         }
         out
@@ -444,7 +444,7 @@ impl<'a> RetireReport<'a> {
         lines
     }
 
-    fn summary(&self, plan: &Retirement<'_>) -> String {
+    fn describe_summary(&self, plan: &Retirement<'_>) -> String {
         let is_expired = plan
             .classification
             .is_some_and(|current| current == Classification::Expired);
@@ -469,7 +469,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Returns a step's edit, if it is the next one.
-    fn edit_of(&self, step: RetirementAction) -> Option<&RetirementEditJson<'a>> {
+    fn next_edit(&self, step: RetirementAction) -> Option<&RetirementEditJson<'a>> {
         match step {
             RetirementAction::Announce => self.edit.as_ref(),
             RetirementAction::Children => self.children_removal.as_ref(),
@@ -526,7 +526,7 @@ pub(super) fn find_line(place: Place, sources: &Sources) -> u32 {
 }
 
 fn list_names(names: &[String]) -> String {
-    messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
+    messages::quoted_short_list(names.iter().map(String::as_str), MAX_NAMES)
 }
 
 /// Describes an unreadable field that may refer to the entry.

@@ -9,7 +9,7 @@ use crate::ops::retire::{Retirement, RetirementState, ShootOutlook};
 
 impl RetireReport<'_> {
     /// Returns the remaining steps.
-    pub(super) fn steps(&self, plan: &Retirement<'_>) -> Vec<RetirementStep> {
+    pub(super) fn list_steps(&self, plan: &Retirement<'_>) -> Vec<RetirementStep> {
         let mut steps = Vec::new();
         let mut add = |code, date, text| steps.push(RetirementStep { code, date, text });
         if self.state == RetirementState::Announce {
@@ -115,7 +115,7 @@ impl RetireReport<'_> {
 
     /// Mentions `--write` if it would apply this step.
     fn mention_write(&self, step: RetirementAction) -> &'static str {
-        match self.edit_of(step) {
+        match self.next_edit(step) {
             Some(_) if self.removal_blocker().is_some() => "",
             Some(edit) if edit.possible && edit.errors.is_empty() => " `--write` makes this edit.",
             _ => "",

@@ -8,7 +8,7 @@ use crate::ops::table::{
     TableRow,
 };
 use crate::output::csv::{self, format_bool};
-use crate::output::views::table::json::fit;
+use crate::output::views::table::json::convert_compatibility;
 
 /// Writes a header and one record per cell. The tables must have been built with `expand`.
 ///
@@ -20,14 +20,14 @@ pub fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()>
     let Some(first) = tables.first() else {
         return Ok(());
     };
-    writeln!(out, "{}", heading(first.kind))?;
+    writeln!(out, "{}", csv_header(first.kind))?;
     for table in tables {
-        lines(table, &mut out)?;
+        write_records(table, &mut out)?;
     }
     out.flush()
 }
 
-fn heading(kind: TableKind) -> &'static str {
+fn csv_header(kind: TableKind) -> &'static str {
     match kind {
         TableKind::Versions | TableKind::Images => {
             "file,profile,machine_type,architecture,usable,image,version,classification,compatible,flavor,ambiguous_flavors,documented_flavors"
@@ -44,12 +44,12 @@ fn heading(kind: TableKind) -> &'static str {
 }
 
 /// Writes the records, formatting each row, column and distinct cell only once.
-fn lines(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
+fn write_records(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
     if table.kind == TableKind::Regions {
         return table
             .rows
             .iter()
-            .try_for_each(|row| artifacts(table, row, out));
+            .try_for_each(|row| write_artifacts(table, row, out));
     }
     let columns: Vec<String> = table
         .columns
@@ -57,7 +57,7 @@ fn lines(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
         .map(|column| column_text(table, column))
         .collect();
     let cells: Vec<String> = table
-        .marks
+        .cells
         .iter()
         .map(|cell| cell_text(table.kind, cell))
         .collect();
@@ -66,14 +66,18 @@ fn lines(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
         for (column, middle) in table.columns.iter().zip(&columns) {
             out.write_all(start.as_bytes())?;
             out.write_all(middle.as_bytes())?;
-            out.write_all(cells[table.index(row, column)].as_bytes())?;
+            out.write_all(cells[table.cell_index(row, column)].as_bytes())?;
         }
     }
     Ok(())
 }
 
 /// Writes one record per region for a version and flavor.
-fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write) -> io::Result<()> {
+fn write_artifacts(
+    table: &ProfileTable<'_>,
+    row: &TableRow<'_>,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let Some(listed) = &row.listed else {
         return Ok(());
     };
@@ -84,7 +88,7 @@ fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
         &row.names.join(" "),
         listed.classification.as_str(),
         &format_index(listed.flavor),
-        &capabilities(listed.says.as_deref().unwrap_or_default()),
+        &format_capabilities(listed.says.as_deref().unwrap_or_default()),
     ]);
     // There is at most one artifact without regions.
     let everywhere = || {
@@ -134,13 +138,13 @@ fn column_text(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
     if table.kind == TableKind::Flavors {
         let (index, key) = column.flavor.unzip();
         let flavor = key.map_or(&[][..], |key| &table.flavors[key]);
-        text += &format_fields(&[&format_index(index), &capabilities(flavor)]);
+        text += &format_fields(&[&format_index(index), &format_capabilities(flavor)]);
     }
     text
 }
 
 /// `architecture=amd64;storageAccess=NVMe,SCSI`
-fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
+fn format_capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
     let parts: Vec<String> = flavor_values
         .iter()
         .map(|(name, values)| format!("{name}={}", values.join(",")))
@@ -151,10 +155,10 @@ fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
 /// Formats the last fields of a record, including the newline.
 fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
     let fit = |cell: &CellValue<'_>| {
-        let result = fit(cell);
+        let result = convert_compatibility(cell);
         let flavor = format_index(result.flavor);
-        let tied = numbers(&result.ambiguous_flavors);
-        let documented = numbers(&result.documented_flavors);
+        let tied = format_indices(&result.ambiguous_flavors);
+        let documented = format_indices(&result.documented_flavors);
         format!("{},{flavor},{tied},{documented}\n", result.compatible)
     };
     match (kind, cell) {
@@ -178,7 +182,7 @@ fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
 }
 
 /// Joins flavor indexes with spaces.
-fn numbers(flavors: &[usize]) -> String {
+fn format_indices(flavors: &[usize]) -> String {
     let numbers: Vec<String> = flavors.iter().map(ToString::to_string).collect();
     numbers.join(" ")
 }

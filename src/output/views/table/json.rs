@@ -272,11 +272,11 @@ pub fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
     Tables {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        tables: tables.iter().map(table).collect(),
+        tables: tables.iter().map(convert_table).collect(),
     }
 }
 
-fn table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
+fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
     let columns = table.columns.iter();
     let zones = || {
         table
@@ -291,11 +291,11 @@ fn table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
     let content = match table.kind {
         TableKind::Versions => Content::Versions {
             columns: columns.map(version_column).collect(),
-            rows: machine_rows(table, fit),
+            rows: machine_rows(table, convert_compatibility),
         },
         TableKind::Flavors => Content::Flavors {
             columns: columns.map(|column| flavor_column(table, column)).collect(),
-            rows: machine_rows(table, flavor_fit),
+            rows: machine_rows(table, convert_flavor_cell),
         },
         TableKind::Images => {
             let columns = columns.map(|column| ImageColumn {
@@ -425,7 +425,7 @@ fn listed_row<'a>(
     }
 }
 
-pub(super) fn fit(cell: &CellValue<'_>) -> Fit {
+pub(super) fn convert_compatibility(cell: &CellValue<'_>) -> Fit {
     let mut compatible = Fit {
         compatible: true,
         flavor: None,
@@ -444,7 +444,7 @@ pub(super) fn fit(cell: &CellValue<'_>) -> Fit {
     compatible
 }
 
-fn flavor_fit(cell: &CellValue<'_>) -> FlavorFit {
+fn convert_flavor_cell(cell: &CellValue<'_>) -> FlavorFit {
     let selected = match cell {
         CellValue::Taken => "yes",
         CellValue::Tied => "ambiguous",
@@ -465,12 +465,12 @@ fn default_version<'a>(cell: &'a CellValue<'_>) -> DefaultVersion<'a> {
         } => DefaultVersion {
             version: Some(version),
             classification: Some(classification.as_str()),
-            fit: fit(inner),
+            fit: convert_compatibility(inner),
         },
         other => DefaultVersion {
             version: None,
             classification: None,
-            fit: fit(other),
+            fit: convert_compatibility(other),
         },
     }
 }

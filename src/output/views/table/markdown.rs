@@ -1,17 +1,19 @@
 //! The Markdown format of `table`: one table per profile, with no width limit.
 
 use crate::ops::table::{ProfileTable, TableColumn, TableKind};
-use crate::output::views::table::names::{group_of, listed_names, notes};
+use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::TableNotation;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
-pub(crate) fn document(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
+pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
     let mut out = Document::default();
-    tables.iter().for_each(|table| draw(table, ascii, &mut out));
+    tables
+        .iter()
+        .for_each(|table| write_table(table, ascii, &mut out));
     out
 }
 
-fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
+fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     let notation = TableNotation::new(ascii);
     out.heading(TableNotation::title(profile_table));
     out.paragraph(0, notation.subtitle(profile_table));
@@ -25,17 +27,17 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     let columns = profile_table
         .columns
         .iter()
-        .map(|column| heading(&notation, profile_table, column));
+        .map(|column| format_heading(&notation, profile_table, column));
     let mut table = DocumentTable {
         aligned: true,
         ..DocumentTable::new(before.chain(columns), ColumnWidths::Natural)
     };
     let cells: Vec<TableCell> = profile_table
-        .marks
+        .cells
         .iter()
         .map(|cell| TableCell::lines(notation.cell(cell), TextStyle::PLAIN))
         .collect();
-    let mut listed = listed_names(profile_table).into_iter();
+    let mut listed = list_flavor_labels(profile_table).into_iter();
     for row in &profile_table.rows {
         let before = std::iter::once(notation.row(row)).chain(listed.next());
         table.row(
@@ -43,7 +45,7 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
                 profile_table
                     .columns
                     .iter()
-                    .map(|column| cells[profile_table.index(row, column)].clone()),
+                    .map(|column| cells[profile_table.cell_index(row, column)].clone()),
             ),
         );
     }
@@ -53,17 +55,21 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
             notation
                 .legend(profile_table)
                 .into_iter()
-                .chain(notes(profile_table)),
+                .chain(list_footnotes(profile_table)),
         );
     });
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`
-fn heading(notation: &TableNotation, table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
+fn format_heading(
+    notation: &TableNotation,
+    table: &ProfileTable<'_>,
+    column: &TableColumn<'_>,
+) -> String {
     if table.kind == TableKind::Regions {
         return notation.regions(table, column).join(" ");
     }
-    let mut text = group_of(column);
+    let mut text = column_group(column);
     let names = notation.names(column);
     if names.is_empty() && table.kind != TableKind::Images {
         text.push_str(" (no zones)");

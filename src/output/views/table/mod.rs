@@ -9,10 +9,12 @@ mod text;
 
 pub use csv::write as write_csv;
 pub use json::{SCHEMA_VERSION, Tables, json};
-pub(crate) use markdown::document as markdown;
-pub(crate) use names::{group_of, label_lines, listed_names, names_of, notes};
+pub(crate) use markdown::render_markdown as markdown;
+pub(crate) use names::{
+    column_group, column_names, label_lines, list_flavor_labels, list_footnotes,
+};
 pub(crate) use notation::{CellTone, TableNotation, cell_tone};
-pub(crate) use text::document as text;
+pub(crate) use text::render_text as text;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]

@@ -12,7 +12,7 @@ const ZONES: usize = 4;
 const SHORT_ZONES: usize = 8;
 
 /// Returns the names in a column, with duplicates numbered.
-pub(crate) fn names_of(column: &TableColumn<'_>) -> Vec<String> {
+pub(crate) fn column_names(column: &TableColumn<'_>) -> Vec<String> {
     let names = shorten_zones(column).unwrap_or_else(|| column.names.clone());
     names
         .iter()
@@ -34,7 +34,7 @@ fn shorten_zones<'t>(column: &TableColumn<'t>) -> Option<Vec<&'t str>> {
 }
 
 /// The image or region of a column.
-pub(crate) fn group_of(column: &TableColumn<'_>) -> String {
+pub(crate) fn column_group(column: &TableColumn<'_>) -> String {
     escape_name(&numbered_name(column.group, column.group_nth)).into_owned()
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn lists_all(column: &TableColumn<'_>) -> bool {
 }
 
 /// Returns footnotes that spell out the abbreviated headings.
-pub(crate) fn notes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+pub(crate) fn list_footnotes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
     if table.kind == TableKind::Regions && table.columns.len() == 1 {
         return Vec::new();
     }
@@ -62,11 +62,11 @@ pub(crate) fn notes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
             continue;
         }
         last = Some((column.group, &column.names));
-        let names = names_of(column);
+        let names = column_names(column);
         let group = if table.kind == TableKind::Regions {
             String::new()
         } else {
-            format!("{} ", group_of(column))
+            format!("{} ", column_group(column))
         };
         notes.push(DefinitionEntry::name(
             format!("{group}{}", truncate_list(&names, 1, "+ ").join(" ")),
@@ -78,14 +78,17 @@ pub(crate) fn notes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
 
 /// Returns the flavor label of each row in a region table. Labels that would be identical get the
 /// flavor index.
-pub(crate) fn listed_names(table: &ProfileTable<'_>) -> Vec<String> {
+pub(crate) fn list_flavor_labels(table: &ProfileTable<'_>) -> Vec<String> {
     let mut names = Vec::new();
     for rows in table.rows.chunk_by(|before, row| row.continues(before)) {
         let listed: Vec<_> = rows
             .iter()
             .filter_map(|row| row.listed.as_deref())
             .collect();
-        let texts: Vec<String> = listed.iter().map(|listed| listed_text(listed)).collect();
+        let texts: Vec<String> = listed
+            .iter()
+            .map(|listed| format_flavor_label(listed))
+            .collect();
         for (listed, text) in listed.iter().zip(&texts) {
             let several = texts.iter().filter(|other| *other == text).count() > 1;
             names.push(match listed.flavor.filter(|_| several) {
@@ -98,7 +101,7 @@ pub(crate) fn listed_names(table: &ProfileTable<'_>) -> Vec<String> {
 }
 
 /// Formats a flavor label such as `amd64; storageAccess NVMe, SCSI`.
-fn listed_text(listed: &RegionRowDetails<'_>) -> String {
+fn format_flavor_label(listed: &RegionRowDetails<'_>) -> String {
     let Some(flavor_values) = &listed.says else {
         return "any".to_owned();
     };
@@ -146,7 +149,7 @@ pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
 }
 
 /// Returns a spreadsheet-style label: `a` to `z`, then `aa`.
-pub(crate) fn letter(mut index: usize) -> String {
+pub(crate) fn format_letter(mut index: usize) -> String {
     let mut letters = Vec::new();
     loop {
         letters.push(char::from(b'a' + u8::try_from(index % 26).unwrap_or(0)));
@@ -159,12 +162,12 @@ pub(crate) fn letter(mut index: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::letter;
+    use super::format_letter;
 
     #[test]
     fn letters_go_on() {
         assert_eq!(
-            [0, 25, 26, 27, 701, 702].map(letter),
+            [0, 25, 26, 27, 701, 702].map(format_letter),
             ["a", "z", "aa", "ab", "zz", "aaa"]
         );
     }

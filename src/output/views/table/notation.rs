@@ -10,7 +10,7 @@ use crate::ops::table::{
     ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
 };
 use crate::output::DefinitionEntry;
-use crate::output::views::table::names::{flavor_text, letter, lists_all, names_of};
+use crate::output::views::table::names::{column_names, flavor_text, format_letter, lists_all};
 
 /// The number of names shown in an abbreviated row label.
 const NAMES: usize = 3;
@@ -22,11 +22,11 @@ const FLAVORS: usize = 4;
 pub(crate) struct TableNotation {
     pub(crate) yes: &'static str,
     no: &'static str,
-    taken: &'static str,
+    selected: &'static str,
     instead_of: &'static str,
     /// The separator in a version range.
     pub(crate) to: &'static str,
-    more: &'static str,
+    ellipsis: &'static str,
     by: &'static str,
     /// The character for horizontal rules.
     pub(crate) rule: &'static str,
@@ -37,10 +37,10 @@ pub(crate) struct TableNotation {
 const UNICODE: TableNotation = TableNotation {
     yes: "✓",
     no: "✗",
-    taken: "★",
+    selected: "★",
     instead_of: "≠",
     to: "…",
-    more: "…",
+    ellipsis: "…",
     by: "×",
     rule: "─",
     flavors: FLAVORS,
@@ -48,10 +48,10 @@ const UNICODE: TableNotation = TableNotation {
 const ASCII: TableNotation = TableNotation {
     yes: "+",
     no: "-",
-    taken: "*",
+    selected: "*",
     instead_of: "!",
     to: "..",
-    more: "...",
+    ellipsis: "...",
     by: "x",
     rule: "-",
     flavors: FLAVORS,
@@ -101,8 +101,10 @@ impl TableNotation {
                     self.selected_flavor(*taken, documented)
                 )]
             }
-            CellValue::Ambiguous(flavors) => vec![format!("? flavors {}", self.flavors(flavors))],
-            CellValue::Taken => vec![self.taken.to_owned()],
+            CellValue::Ambiguous(flavors) => {
+                vec![format!("? flavors {}", self.format_flavors(flavors))]
+            }
+            CellValue::Taken => vec![self.selected.to_owned()],
             CellValue::Passed | CellValue::NoDefault => vec!["o".to_owned()],
             CellValue::Tied => vec!["?".to_owned()],
             CellValue::Default {
@@ -127,15 +129,19 @@ impl TableNotation {
     pub(crate) fn selected_flavor(&self, taken: usize, documented: &[usize]) -> String {
         match documented {
             [] => format!("flavor {taken}"),
-            others => format!("flavor {taken}{}{}", self.instead_of, self.flavors(others)),
+            others => format!(
+                "flavor {taken}{}{}",
+                self.instead_of,
+                self.format_flavors(others)
+            ),
         }
     }
 
-    fn flavors(&self, flavors: &[usize]) -> String {
+    fn format_flavors(&self, flavors: &[usize]) -> String {
         let shown = flavors.iter().take(self.flavors).map(ToString::to_string);
         let mut text = shown.collect::<Vec<_>>().join(",");
         if flavors.len() > self.flavors {
-            text.push_str(self.more);
+            text.push_str(self.ellipsis);
         }
         text
     }
@@ -173,7 +179,7 @@ impl TableNotation {
     /// Returns the row's classification, `not usable`, or an empty string.
     pub(crate) fn note(row: &TableRow<'_>) -> String {
         match &row.listed {
-            Some(listed) => counted(listed.classification, row.names.len()),
+            Some(listed) => format_classification(listed.classification, row.names.len()),
             None if row.usable => String::new(),
             None => "not usable".to_owned(),
         }
@@ -195,7 +201,7 @@ impl TableNotation {
         };
         let mut text = (0..shown).map(name).collect::<Vec<_>>().join(", ");
         if shown < row.names.len() {
-            let _ = write!(text, ", {}", self.more);
+            let _ = write!(text, ", {}", self.ellipsis);
             if row.listed.is_none() {
                 let _ = write!(text, " ({})", row.names.len());
             }
@@ -205,7 +211,7 @@ impl TableNotation {
 
     /// Formats the versions or zones of a column in at most two lines.
     pub(crate) fn names(&self, column: &TableColumn<'_>) -> Vec<String> {
-        let mut names = names_of(column);
+        let mut names = column_names(column);
         match (names.len(), column.range) {
             (0 | 1, _) => names,
             (_, Some((lowest, highest))) => {
@@ -223,14 +229,17 @@ impl TableNotation {
 
     /// Returns the column's classification with the number of versions.
     pub(crate) fn classification(column: &TableColumn<'_>) -> Option<String> {
-        Some(counted(column.classification?, column.names.len()))
+        Some(format_classification(
+            column.classification?,
+            column.names.len(),
+        ))
     }
 
     /// Returns the column's flavor index with its legend letter.
     pub(crate) fn flavor(column: &TableColumn<'_>) -> Option<String> {
-        column
-            .flavor
-            .map(|(flavor, flavor_values)| format!("flavor {} ({})", flavor, letter(flavor_values)))
+        column.flavor.map(|(flavor, flavor_values)| {
+            format!("flavor {} ({})", flavor, format_letter(flavor_values))
+        })
     }
 
     /// Returns the heading of the row labels.
@@ -304,14 +313,14 @@ impl TableNotation {
     pub(crate) fn legend(&self, table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
         let mut meanings = BTreeSet::new();
         for cell in table.visible_cells() {
-            meanings.insert(LegendItem::of(cell));
+            meanings.insert(LegendItem::for_cell(cell));
             if let CellValue::Default {
                 fit,
                 classification,
                 ..
             } = cell
             {
-                meanings.insert(LegendItem::of(fit));
+                meanings.insert(LegendItem::for_cell(fit));
                 if *classification == Classification::Expired {
                     meanings.insert(LegendItem::Expired);
                 }
@@ -330,13 +339,16 @@ impl TableNotation {
         }
         let flavor_values = table.flavors.iter().enumerate();
         legend.extend(flavor_values.map(|(index, flavor_values)| {
-            DefinitionEntry::symbol(format!("({})", letter(index)), flavor_text(flavor_values))
+            DefinitionEntry::symbol(
+                format!("({})", format_letter(index)),
+                flavor_text(flavor_values),
+            )
         }));
         legend
     }
 
     fn explain(&self, meaning: LegendItem, table: &ProfileTable<'_>) -> DefinitionEntry {
-        let (yes, no, taken) = (self.yes, self.no, self.taken);
+        let (yes, no, taken) = (self.yes, self.no, self.selected);
         let selected = format!("{yes} flavor n");
         let differs = format!("{selected}{}m", self.instead_of);
         let differs_tied = format!("{differs},k");
@@ -358,13 +370,13 @@ impl TableNotation {
                 &differs,
                 "compatible; Gardener selects flavor n, but the operator guide predicts m",
             ),
-            LegendItem::Fits if table.legacy => (
+            LegendItem::Compatible if table.legacy => (
                 yes,
                 "compatible architecture (the profile has no machineCapabilities)",
             ),
-            LegendItem::Fits => (yes, "compatible (the version has no flavors)"),
-            LegendItem::Taken => (taken, "compatible and selected"),
-            LegendItem::Passed => ("o", "compatible, but Gardener prefers a different flavor"),
+            LegendItem::Compatible => (yes, "compatible (the version has no flavors)"),
+            LegendItem::Selected => (taken, "compatible and selected"),
+            LegendItem::NotSelected => ("o", "compatible, but Gardener prefers a different flavor"),
             LegendItem::Ambiguous => (
                 "? flavors n,m",
                 "ambiguous: flavors n and m are equally preferred, so machine creation fails",
@@ -377,8 +389,10 @@ impl TableNotation {
                 "o",
                 "no default; the pool must specify a compatible version",
             ),
-            LegendItem::Unfit if table.kind == TableKind::Images => (no, "no compatible version"),
-            LegendItem::Unfit => (no, "incompatible"),
+            LegendItem::Incompatible if table.kind == TableKind::Images => {
+                (no, "no compatible version")
+            }
+            LegendItem::Incompatible => (no, "incompatible"),
             LegendItem::Available => (yes, "available"),
             LegendItem::Unavailable => (no, "not available"),
             LegendItem::Expired => (
@@ -398,7 +412,7 @@ impl TableNotation {
 }
 
 /// `5 deprecated`, `deprecated`
-fn counted(classification: CurrentClassification<'_>, names: usize) -> String {
+fn format_classification(classification: CurrentClassification<'_>, names: usize) -> String {
     let classification = escape_name(classification.as_str());
     if names > 1 {
         format!("{names} {classification}")
@@ -414,13 +428,13 @@ enum LegendItem {
     Flavor,
     Differs,
     DiffersTied,
-    Taken,
-    Fits,
-    Passed,
+    Selected,
+    Compatible,
+    NotSelected,
     Ambiguous,
     Tied,
     NoDefault,
-    Unfit,
+    Incompatible,
     Available,
     Unavailable,
     Expired,
@@ -431,16 +445,16 @@ enum LegendItem {
 }
 
 impl LegendItem {
-    fn of(cell: &CellValue<'_>) -> Self {
+    fn for_cell(cell: &CellValue<'_>) -> Self {
         match cell {
-            CellValue::Unfit => Self::Unfit,
-            CellValue::Fits => Self::Fits,
+            CellValue::Unfit => Self::Incompatible,
+            CellValue::Fits => Self::Compatible,
             CellValue::Flavor { documented, .. } if documented.is_empty() => Self::Flavor,
             CellValue::Flavor { documented, .. } if documented.len() > 1 => Self::DiffersTied,
             CellValue::Flavor { .. } => Self::Differs,
             CellValue::Ambiguous(_) => Self::Ambiguous,
-            CellValue::Taken => Self::Taken,
-            CellValue::Passed => Self::Passed,
+            CellValue::Taken => Self::Selected,
+            CellValue::Passed => Self::NotSelected,
             CellValue::Tied => Self::Tied,
             CellValue::Default { .. } => Self::Default,
             CellValue::NoDefault => Self::NoDefault,

@@ -7,9 +7,9 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
 use crate::output::views::table::TableDisplayOptions;
-use crate::output::views::table::names::{group_of, listed_names, notes};
+use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone};
-use crate::output::wrap::{LongWordPolicy, width};
+use crate::output::wrap::{LongWordPolicy, display_width};
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
 };
@@ -21,27 +21,27 @@ const NAMES: usize = 16;
 /// The total horizontal padding of a cell.
 const PADDING: usize = 2;
 
-pub(crate) fn document(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
+pub(crate) fn render_text(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
     let mut out = Document::default();
     for (index, table) in tables.iter().enumerate() {
         if index > 0 {
             out.blank();
         }
-        draw(table, options, &mut out);
+        write_table(table, options, &mut out);
     }
     out
 }
 
-fn draw(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut Document) {
+fn write_table(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut Document) {
     let notation = TableNotation::new(options.ascii);
     out.heading(TableNotation::title(table));
     out.wrapped(0, notation.subtitle(table));
     let layout = TableLayout::new(table, &notation, options);
     for block in layout.blocks() {
         out.blank();
-        layout.block(block, out);
+        layout.write_block(block, out);
     }
-    for entries in [notation.legend(table), notes(table)] {
+    for entries in [notation.legend(table), list_footnotes(table)] {
         if !entries.is_empty() {
             out.remark(|out| {
                 out.blank();
@@ -51,31 +51,31 @@ fn draw(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut Docume
     }
 }
 
-fn wrap(text: &str, limit: usize) -> Vec<String> {
-    crate::output::wrap::wrap(text, limit, limit, LongWordPolicy::Breaks)
+fn wrap_text(text: &str, limit: usize) -> Vec<String> {
+    crate::output::wrap::wrap_text(text, limit, limit, LongWordPolicy::Split)
 }
 
 /// The layout that all blocks of a table share.
 struct TableLayout<'p, 't> {
     table: &'p ProfileTable<'t>,
-    words: &'p TableNotation,
+    notation: &'p TableNotation,
     /// The terminal width.
     max_width: usize,
     /// The names of the rows, wrapped.
     names: Vec<String>,
     /// An optional second label column, for architectures or flavors.
-    seconds: Option<(&'static str, Vec<String>)>,
+    second_labels: Option<(&'static str, Vec<String>)>,
     /// The wrapped text of each distinct cell.
     cells: Vec<String>,
     columns: Vec<ColumnHeading>,
     /// The total width of the label columns.
-    left: usize,
+    label_width: usize,
 }
 
 /// The heading of a column.
 struct ColumnHeading {
     names: Vec<String>,
-    rest: Vec<String>,
+    details: Vec<String>,
     /// Width of the whole column without padding.
     width: usize,
 }
@@ -91,16 +91,16 @@ impl<'p, 't> TableLayout<'p, 't> {
             .columns
             .iter()
             .map(|column| longest_word(notation, column));
-        let versions = table.marks.iter().map(|value| {
+        let versions = table.cells.iter().map(|value| {
             if let CellValue::Default { version, .. } = value {
-                width(&escape_name(version))
+                display_width(&escape_name(version))
             } else {
                 0
             }
         });
         let longest = headings.chain(versions).max().unwrap_or(0);
         let lay_out = |names: usize, headings: usize| {
-            Self::with(
+            Self::with_limits(
                 table,
                 notation,
                 options,
@@ -114,7 +114,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             (options.width * 3 / 10, longest),
         ] {
             let layout = lay_out(names, heading);
-            if layout.left + layout.columns_width(0..layout.columns.len()) <= options.width {
+            if layout.label_width + layout.columns_width(0..layout.columns.len()) <= options.width {
                 return layout;
             }
         }
@@ -124,7 +124,7 @@ impl<'p, 't> TableLayout<'p, 't> {
     }
 
     /// Lays out the table with the given maximum widths for row names and headings.
-    fn with(
+    fn with_limits(
         table: &'p ProfileTable<'t>,
         notation: &'p TableNotation,
         options: TableDisplayOptions,
@@ -136,42 +136,46 @@ impl<'p, 't> TableLayout<'p, 't> {
             |index: usize| index == 0 || !table.rows[index].continues(&table.rows[index - 1]);
         let name = |(index, row)| {
             if starts(index) {
-                wrap(&notation.row(row), names).join("\n")
+                wrap_text(&notation.row(row), names).join("\n")
             } else {
                 String::new()
             }
         };
         let names: Vec<String> = table.rows.iter().enumerate().map(name).collect();
-        let mut left = widest(names.iter().map(String::as_str))
-            .max(width(TableNotation::row_heading(table)))
+        let mut left = max_line_width(names.iter().map(String::as_str))
+            .max(display_width(TableNotation::row_heading(table)))
             + PADDING;
         if let Some((heading, labels)) = &seconds {
-            left += widest(labels.iter().map(String::as_str)).max(width(heading)) + PADDING;
+            left += max_line_width(labels.iter().map(String::as_str)).max(display_width(heading))
+                + PADDING;
         }
         let cell = |value| {
             notation
                 .cell(value)
                 .iter()
-                .flat_map(|line| wrap(line, headings))
+                .flat_map(|line| wrap_text(line, headings))
                 .collect::<Vec<String>>()
                 .join("\n")
         };
-        let cells: Vec<String> = table.marks.iter().map(cell).collect();
-        let widths: Vec<usize> = cells.iter().map(|cell| widest(cell.lines())).collect();
+        let cells: Vec<String> = table.cells.iter().map(cell).collect();
+        let widths: Vec<usize> = cells
+            .iter()
+            .map(|cell| max_line_width(cell.lines()))
+            .collect();
         let columns = table
             .columns
             .iter()
-            .map(|column| heading(table, notation, column, &widths, headings))
+            .map(|column| lay_out_heading(table, notation, column, &widths, headings))
             .collect();
         Self {
             table,
-            words: notation,
+            notation,
             max_width: options.width,
             names,
-            seconds,
+            second_labels: seconds,
             cells,
             columns,
-            left,
+            label_width: left,
         }
     }
 
@@ -185,14 +189,14 @@ impl<'p, 't> TableLayout<'p, 't> {
     fn widen(&mut self) {
         for block in self.blocks() {
             let used = self.columns_width(block.clone());
-            let mut spare = self.max_width.saturating_sub(self.left + used);
+            let mut spare = self.max_width.saturating_sub(self.label_width + used);
             for index in block.clone() {
                 let group = self.table.columns[index].group;
                 let same = |index: usize| {
                     block.contains(&index) && self.table.columns[index].group == group
                 };
                 if !same(index + 1) && !index.checked_sub(1).is_some_and(same) {
-                    let extra = width(&escape_name(group))
+                    let extra = display_width(&escape_name(group))
                         .min(HEADING)
                         .saturating_sub(self.columns[index].width)
                         .min(spare);
@@ -216,25 +220,25 @@ impl<'p, 't> TableLayout<'p, 't> {
                 }
                 _ => {
                     blocks.push(index..index + 1);
-                    used = self.left + needed;
+                    used = self.label_width + needed;
                 }
             }
         }
         blocks
     }
 
-    fn block(&self, block: Range<usize>, out: &mut Document) {
-        for line in self.groups(block.clone()) {
+    fn write_block(&self, block: Range<usize>, out: &mut Document) {
+        for line in self.format_group_lines(block.clone()) {
             out.line([line]);
         }
-        let before = 1 + usize::from(self.seconds.is_some());
+        let before = 1 + usize::from(self.second_labels.is_some());
         let columns = self.columns[block.clone()]
             .iter()
             .map(|heading| Some(heading.width));
         let widths =
             ColumnWidths::Fixed(std::iter::repeat_n(None, before).chain(columns).collect());
         let mut table = DocumentTable {
-            rule: self.words.rule.chars().next(),
+            rule: self.notation.rule.chars().next(),
             ..DocumentTable::new(self.header(block.clone()), widths)
         };
         for (position, row) in self.table.rows.iter().enumerate() {
@@ -243,15 +247,15 @@ impl<'p, 't> TableLayout<'p, 't> {
                 TextStyle::PLAIN,
             )];
             line.extend(
-                self.seconds.iter().map(|(_, labels)| {
+                self.second_labels.iter().map(|(_, labels)| {
                     TableCell::lines(labels[position].lines(), TextStyle::PLAIN)
                 }),
             );
             line.extend(self.table.columns[block.clone()].iter().map(|column| {
-                let index = self.table.index(row, column);
+                let index = self.table.cell_index(row, column);
                 TableCell::lines(
                     self.cells[index].lines(),
-                    colour(cell_tone(&self.table.marks[index])),
+                    tone_style(cell_tone(&self.table.cells[index])),
                 )
             }));
             table.row(line);
@@ -271,7 +275,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             TextStyle::BOLD,
         )];
         header.extend(
-            self.seconds
+            self.second_labels
                 .iter()
                 .map(|(heading, _)| TableCell::new(heading, TextStyle::BOLD)),
         );
@@ -283,7 +287,7 @@ impl<'p, 't> TableLayout<'p, 't> {
                     // Align the classifications of adjacent columns.
                     let blank = vec![String::new(); lines - heading.names.len()];
                     TableCell::lines(
-                        heading.names.iter().chain(&blank).chain(&heading.rest),
+                        heading.names.iter().chain(&blank).chain(&heading.details),
                         heading_colour(column.classification),
                     )
                 }),
@@ -292,16 +296,16 @@ impl<'p, 't> TableLayout<'p, 't> {
     }
 
     /// Returns the header lines in which each image or region spans its columns.
-    fn groups(&self, block: Range<usize>) -> Vec<String> {
+    fn format_group_lines(&self, block: Range<usize>) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         // In these tables, the images or regions are the column headings themselves.
         if matches!(self.table.kind, TableKind::Images | TableKind::Regions) {
             return lines;
         }
-        let (mut start, mut first) = (self.left, block.start);
+        let (mut start, mut first) = (self.label_width, block.start);
         for columns in self.table.columns[block].chunk_by(|left, right| left.group == right.group) {
             let available = self.columns_width(first..first + columns.len());
-            self.group(
+            self.write_group(
                 columns[0].group,
                 start,
                 available,
@@ -314,7 +318,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         lines
     }
 
-    fn group(
+    fn write_group(
         &self,
         group: &str,
         start: usize,
@@ -322,20 +326,20 @@ impl<'p, 't> TableLayout<'p, 't> {
         columns: usize,
         lines: &mut Vec<String>,
     ) {
-        let mut text = wrap(&escape_name(group), available - PADDING);
+        let mut text = wrap_text(&escape_name(group), available - PADDING);
         if let Some(last) = text.last_mut().filter(|_| columns > 1) {
             // A rule shows which columns the name spans.
-            let left = (available - PADDING).saturating_sub(width(last) + 1);
+            let left = (available - PADDING).saturating_sub(display_width(last) + 1);
             if left > 0 {
                 last.push(' ');
-                last.push_str(&self.words.rule.repeat(left));
+                last.push_str(&self.notation.rule.repeat(left));
             }
         }
         for (index, part) in text.iter().enumerate() {
             if lines.len() == index {
                 lines.push(String::new());
             }
-            let gap = (start + PADDING / 2).saturating_sub(width(&lines[index]));
+            let gap = (start + PADDING / 2).saturating_sub(display_width(&lines[index]));
             lines[index].push_str(&" ".repeat(gap));
             lines[index].push_str(part);
         }
@@ -343,7 +347,7 @@ impl<'p, 't> TableLayout<'p, 't> {
 }
 
 /// Lays out a column heading, wrapping it at `limit`.
-fn heading(
+fn lay_out_heading(
     table: &ProfileTable<'_>,
     notation: &TableNotation,
     column: &TableColumn<'_>,
@@ -353,11 +357,11 @@ fn heading(
     let wrapped = |lines: Vec<String>| {
         lines
             .iter()
-            .flat_map(|line| wrap(line, limit))
+            .flat_map(|line| wrap_text(line, limit))
             .collect::<Vec<String>>()
     };
     let names = match table.kind {
-        TableKind::Images => vec![group_of(column)],
+        TableKind::Images => vec![column_group(column)],
         TableKind::Regions => notation.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => notation.names(column),
@@ -369,28 +373,30 @@ fn heading(
             .chain(TableNotation::flavor(column))
             .collect(),
     );
-    let headings = widest(names.iter().chain(&rest).map(String::as_str));
+    let headings = max_line_width(names.iter().chain(&rest).map(String::as_str));
     let cells = table
         .rows
         .iter()
-        .map(|row| widths[table.index(row, column)])
+        .map(|row| widths[table.cell_index(row, column)])
         .max()
         .unwrap_or(0);
     // A group that has only this column in a block should not break inside a word.
-    let longest_part = group_of(column)
+    let longest_part = column_group(column)
         .split(['-', '.', '/', '_', ' '])
-        .map(width)
+        .map(display_width)
         .max()
         .unwrap_or(0)
         + 1;
     let group = if table.kind == TableKind::Regions {
         0
     } else {
-        longest_part.min(width(&group_of(column))).min(HEADING)
+        longest_part
+            .min(display_width(&column_group(column)))
+            .min(HEADING)
     };
     ColumnHeading {
         names,
-        rest,
+        details: rest,
         width: headings.max(cells).max(group),
     }
 }
@@ -401,8 +407,11 @@ fn second_label_column(
     limit: usize,
 ) -> Option<(&'static str, Vec<String>)> {
     if let Some(heading) = TableNotation::second_row_heading(table) {
-        let text = |name: String| wrap(&name, limit).join("\n");
-        return Some((heading, listed_names(table).into_iter().map(text).collect()));
+        let text = |name: String| wrap_text(&name, limit).join("\n");
+        return Some((
+            heading,
+            list_flavor_labels(table).into_iter().map(text).collect(),
+        ));
     }
     let first = table.rows.first().and_then(|row| row.architecture);
     let differ = table.rows.iter().any(|row| row.architecture != first);
@@ -419,21 +428,25 @@ fn second_label_column(
 }
 
 fn longest_word(notation: &TableNotation, column: &TableColumn<'_>) -> usize {
-    let longest = |text: &str| text.split(' ').map(width).max().unwrap_or(0);
+    let longest = |text: &str| text.split(' ').map(display_width).max().unwrap_or(0);
     let names = notation.names(column);
     names
         .iter()
         .map(|name| longest(name))
-        .chain([longest(&group_of(column))])
+        .chain([longest(&column_group(column))])
         .max()
         .unwrap_or(0)
 }
 
-fn widest<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
-    lines.flat_map(str::lines).map(width).max().unwrap_or(0)
+fn max_line_width<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
+    lines
+        .flat_map(str::lines)
+        .map(display_width)
+        .max()
+        .unwrap_or(0)
 }
 
-fn colour(tone: CellTone) -> TextStyle {
+fn tone_style(tone: CellTone) -> TextStyle {
     match tone {
         CellTone::Good => TextStyle::new(Color::Green),
         CellTone::Mixed => TextStyle::new(Color::Yellow),

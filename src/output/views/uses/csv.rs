@@ -12,7 +12,7 @@ pub fn csv(view: UsesView<'_>) -> String {
     let mut out = format!("{HEADING}\n");
     for profile in view.profiles() {
         for entry in view.entries(profile) {
-            let start = start(profile, entry, &view);
+            let start = entry_fields(profile, entry, &view);
             let may_be_used = format_bool(entry.is_open());
             if entry.users.is_empty() {
                 write_record(
@@ -22,14 +22,17 @@ pub fn csv(view: UsesView<'_>) -> String {
             }
             for user in &entry.users {
                 let last_fields = [may_be_used, user.item.source.name()];
-                write_record(&mut out, &[&start[..], &end(user), &last_fields].concat());
+                write_record(
+                    &mut out,
+                    &[&start[..], &user_fields(user), &last_fields].concat(),
+                );
             }
         }
     }
     out
 }
 
-fn start<'v>(
+fn entry_fields<'v>(
     profile: &ProfileUses<'v>,
     entry: &EntryUsage<'v>,
     view: &UsesView<'v>,
@@ -47,7 +50,7 @@ fn start<'v>(
     ]
 }
 
-fn end<'v>(user: &EntryUser<'v>) -> [&'v str; 7] {
+fn user_fields<'v>(user: &EntryUser<'v>) -> [&'v str; 7] {
     let object = &user.item.object;
     let (relation, through) = match user.how {
         UsageKind::Child(relation) => (relation.code(), ""),
@@ -57,7 +60,7 @@ fn end<'v>(user: &EntryUser<'v>) -> [&'v str; 7] {
         object.kind.as_str(),
         *object.meta.namespace,
         *object.meta.name,
-        messages::pool(user).unwrap_or_default(),
+        messages::pool_name(user).unwrap_or_default(),
         relation,
         through,
         user.written.unwrap_or_default(),

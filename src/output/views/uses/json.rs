@@ -155,68 +155,75 @@ pub fn json(view: UsesView<'_>) -> UsesReport<'_> {
             namespaced_cloud_profiles: view.uses.children,
             shoots: view.uses.shoots,
         },
-        profiles: view.profiles().map(|usage| profile(usage, &view)).collect(),
-        dangling: view.uses.dangling.iter().map(reference).collect(),
+        profiles: view
+            .profiles()
+            .map(|usage| convert_profile(usage, &view))
+            .collect(),
+        dangling: view.uses.dangling.iter().map(convert_reference).collect(),
     }
 }
 
-fn set(text: &str) -> Option<&str> {
+fn non_empty(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-fn object<'v>(item: &'v DecodedObject<'v>) -> Object<'v> {
+fn convert_object<'v>(item: &'v DecodedObject<'v>) -> Object<'v> {
     let object = &item.object;
     Object {
         kind: object.kind.as_str(),
-        namespace: set(*object.meta.namespace),
+        namespace: non_empty(*object.meta.namespace),
         name: *object.meta.name,
         file: item.source.name(),
     }
 }
 
-fn profile<'v>(usage: &'v ProfileUses<'v>, view: &UsesView<'v>) -> Profile<'v> {
+fn convert_profile<'v>(usage: &'v ProfileUses<'v>, view: &UsesView<'v>) -> Profile<'v> {
     let shoot = |shoot: &'v ProfileShoot<'v>| Shoot {
-        object: object(shoot.item),
+        object: convert_object(shoot.item),
         through: shoot.through.map(|child| *child.object.meta.name),
     };
     Profile {
-        object: object(usage.item),
+        object: convert_object(usage.item),
         document: usage.item.document.index,
         parent: usage.parent,
-        namespaced_cloud_profiles: usage.children.iter().map(|item| object(item)).collect(),
+        namespaced_cloud_profiles: usage
+            .children
+            .iter()
+            .map(|item| convert_object(item))
+            .collect(),
         shoots: usage.shoots.iter().map(shoot).collect(),
-        entries: view.entries(usage).map(entry).collect(),
+        entries: view.entries(usage).map(convert_entry).collect(),
     }
 }
 
-fn entry<'v>(entry: &'v EntryUsage<'v>) -> JsonEntry<'v> {
+fn convert_entry<'v>(entry: &'v EntryUsage<'v>) -> JsonEntry<'v> {
     JsonEntry {
         what: entry.key.what,
-        image: set(entry.key.image),
+        image: non_empty(entry.key.image),
         name: entry.key.name,
         presence: entry.presence,
-        users: entry.users.iter().map(user).collect(),
+        users: entry.users.iter().map(convert_user).collect(),
         may_be_used: entry.is_open(),
     }
 }
 
-fn user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
+fn convert_user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
     let (relation, through_child) = match user.how {
         UsageKind::Child(relation) => (Some(relation), None),
         UsageKind::Shoot { through_child, .. } => (None, Some(through_child)),
     };
     JsonUser {
-        object: object(user.item),
-        worker_pool: messages::pool(user),
+        object: convert_object(user.item),
+        worker_pool: messages::pool_name(user),
         through_child,
         relation,
         written: user.written,
     }
 }
 
-fn reference<'v>(dangling: &'v DanglingReference<'v>) -> Reference<'v> {
+fn convert_reference<'v>(dangling: &'v DanglingReference<'v>) -> Reference<'v> {
     Reference {
-        object: object(dangling.item),
+        object: convert_object(dangling.item),
         profile: Referred {
             kind: dangling.kind,
             name: dangling.name,

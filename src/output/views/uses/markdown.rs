@@ -3,28 +3,28 @@
 use crate::output::views::uses::{UsesView, messages};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
-pub(super) fn document(view: UsesView<'_>) -> Document {
+pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
     for profile in view.profiles() {
-        document.heading(messages::title(profile));
-        document.paragraph(0, messages::subtitle(profile, &view));
+        document.heading(messages::format_title(profile));
+        document.paragraph(0, messages::format_subtitle(profile, &view));
         let mut table = DocumentTable::new(
             ["Entry type", "Name", "NamespacedCloudProfiles", "Shoots"],
             ColumnWidths::Natural,
         );
         for entry in view.entries(profile) {
             let uncertainty = messages::uncertainty_note(entry).filter(|_| entry.users.is_empty());
-            let note = messages::presence(entry.presence)
+            let note = messages::presence_note(entry.presence)
                 .or(uncertainty)
                 .map(|note| format!(" ({note})"))
                 .unwrap_or_default();
             let (children, shoots) = (
-                messages::children(&entry.users, view),
-                messages::shoots(&entry.users, view),
+                messages::list_children(&entry.users, view),
+                messages::list_shoots(&entry.users, view),
             );
             table.row([
-                messages::singular(entry.key.what).to_owned(),
-                messages::entry(entry) + &note,
+                messages::kind_noun(entry.key.what).to_owned(),
+                messages::entry_name(entry) + &note,
                 children,
                 shoots,
             ]);
@@ -33,7 +33,7 @@ pub(super) fn document(view: UsesView<'_>) -> Document {
             document.push(DocumentBlock::Table(table));
         }
     }
-    if let Some(text) = messages::dangling(&view) {
+    if let Some(text) = messages::describe_dangling(&view) {
         document.paragraph(0, text);
     }
     document.remark(|document| document.paragraph(0, messages::CAVEAT));

@@ -19,7 +19,7 @@ pub(super) const CAVEAT: &str =
     "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
 /// Returns the noun for a kind of entry.
-pub(super) fn singular(kind: EntryKind) -> &'static str {
+pub(super) fn kind_noun(kind: EntryKind) -> &'static str {
     match kind {
         EntryKind::KubernetesVersion => "Kubernetes version",
         EntryKind::MachineImage => "machine image",
@@ -30,7 +30,7 @@ pub(super) fn singular(kind: EntryKind) -> &'static str {
 }
 
 /// Returns the heading for a kind of entry.
-pub(super) fn plural(kind: EntryKind) -> &'static str {
+pub(super) fn kind_heading(kind: EntryKind) -> &'static str {
     match kind {
         EntryKind::KubernetesVersion => "Kubernetes versions",
         EntryKind::MachineImage => "Machine images",
@@ -41,7 +41,7 @@ pub(super) fn plural(kind: EntryKind) -> &'static str {
 }
 
 /// `NamespacedCloudProfile garden-x/name (parent aws)`
-pub(super) fn title(profile: &ProfileUses<'_>) -> String {
+pub(super) fn format_title(profile: &ProfileUses<'_>) -> String {
     let parent = profile
         .parent
         .map(|parent| format!(" (parent {parent})"))
@@ -54,7 +54,7 @@ pub(super) fn title(profile: &ProfileUses<'_>) -> String {
 }
 
 /// Returns the profile's file and the number of objects that refer to it.
-pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String {
+pub(super) fn format_subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String {
     let file = view.sources.get(profile.item.file).name();
     let through = profile
         .shoots
@@ -88,7 +88,7 @@ pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String
 }
 
 /// `gardenlinux 1592.1.0`
-pub(super) fn entry(entry: &EntryUsage<'_>) -> String {
+pub(super) fn entry_name(entry: &EntryUsage<'_>) -> String {
     let name = entry.key.name;
     if entry.key.image.is_empty() {
         name.to_owned()
@@ -118,7 +118,7 @@ pub(super) fn uncertainty_note(entry: &EntryUsage<'_>) -> Option<&'static str> {
 }
 
 /// Returns a note for an entry that is not listed in the profile.
-pub(super) fn presence(presence: EntryPresence) -> Option<&'static str> {
+pub(super) fn presence_note(presence: EntryPresence) -> Option<&'static str> {
     match presence {
         EntryPresence::Listed => None,
         EntryPresence::Missing => Some("not in the profile"),
@@ -145,7 +145,7 @@ impl<'v> ObjectNamer<'v> {
     }
 
     /// Returns an object's name, and its location if the name is not unique.
-    fn of(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
+    fn name_and_location(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
         let name = user.object.qualified();
         let is_ambiguous = self.known.get(&name).is_some_and(|number| *number > 1);
         let place = is_ambiguous.then(|| {
@@ -157,8 +157,8 @@ impl<'v> ObjectNamer<'v> {
 }
 
 /// Lists the NamespacedCloudProfiles, then the Shoots.
-pub(super) fn users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
-    let (children, shoots) = (children(users, view), shoots(users, view));
+pub(super) fn list_users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+    let (children, shoots) = (list_children(users, view), list_shoots(users, view));
     if children.is_empty() || shoots.is_empty() {
         children + &shoots
     } else {
@@ -170,7 +170,7 @@ pub(super) fn users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
 pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> String {
     let used = match entry.users.is_empty() {
         true => "Not used in the input".to_owned(),
-        false => format!("Used by {}", users(&entry.users, view)),
+        false => format!("Used by {}", list_users(&entry.users, view)),
     };
     match uncertainty_note(entry) {
         Some(note) => format!("{used}; {note}"),
@@ -179,7 +179,7 @@ pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> Stri
 }
 
 /// Lists the NamespacedCloudProfiles, such as `garden-x/a (adjusts)`.
-pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+pub(super) fn list_children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let mut overrides: Vec<_> = (users.iter())
         .filter_map(|user| match user.how {
             UsageKind::Child(relation) => Some((user.item, relation.code())),
@@ -190,15 +190,15 @@ pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let items: Vec<&DecodedObject<'_>> = overrides.iter().map(|(item, _)| *item).collect();
     let namer = ObjectNamer::new(view, &items);
     let names = overrides.iter().map(|(item, relation)| {
-        let (name, place) = namer.of(item);
+        let (name, place) = namer.name_and_location(item);
         let place = place.map_or_else(String::new, |place| format!("{place}; "));
         format!("{name} ({place}{relation})")
     });
-    list("NamespacedCloudProfile", view.expand, names)
+    format_list("NamespacedCloudProfile", view.expand, names)
 }
 
 /// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
-pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+pub(super) fn list_shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let expand = view.expand;
     let shoot_entries: Vec<&EntryUser<'_>> = users
         .iter()
@@ -210,8 +210,8 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let items: Vec<&DecodedObject<'_>> = groups.iter().map(|group| group[0].item).collect();
     let namer = ObjectNamer::new(view, &items);
     let names = groups.iter().map(|group| {
-        let (name, place) = namer.of(group[0].item);
-        let mut pools: Vec<&str> = group.iter().filter_map(|user| pool(user)).collect();
+        let (name, place) = namer.name_and_location(group[0].item);
+        let mut pools: Vec<&str> = group.iter().filter_map(|user| pool_name(user)).collect();
         if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
             pools.insert(0, CONTROL_PLANE);
         }
@@ -228,11 +228,11 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
             format!("{name} ({})", inside.join("; "))
         }
     });
-    list("Shoot", expand, names)
+    format_list("Shoot", expand, names)
 }
 
 /// Returns the worker pool that a use refers to.
-pub(super) fn pool<'t>(user: &EntryUser<'t>) -> Option<&'t str> {
+pub(super) fn pool_name<'t>(user: &EntryUser<'t>) -> Option<&'t str> {
     match user.how {
         UsageKind::Shoot { pool, .. } => pool.filter(|pool| !pool.is_empty()),
         UsageKind::Child(_) => None,
@@ -245,7 +245,7 @@ fn is_control_plane(user: &EntryUser<'_>) -> bool {
 }
 
 /// Joins names, abbreviating a long list.
-fn list(noun: &str, expand: bool, names: impl ExactSizeIterator<Item = String>) -> String {
+fn format_list(noun: &str, expand: bool, names: impl ExactSizeIterator<Item = String>) -> String {
     let total = names.len();
     if expand || total <= NAMED {
         return join_with_commas(&names.collect::<Vec<_>>());
@@ -255,7 +255,7 @@ fn list(noun: &str, expand: bool, names: impl ExactSizeIterator<Item = String>) 
 }
 
 /// Lists the objects whose profile is missing, if any.
-pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
+pub(super) fn describe_dangling(view: &UsesView<'_>) -> Option<String> {
     let references = &view.uses.dangling;
     if references.is_empty() {
         return None;
@@ -263,7 +263,7 @@ pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
     let items: Vec<&DecodedObject<'_>> = references.iter().map(|dangling| dangling.item).collect();
     let namer = ObjectNamer::new(*view, &items);
     let names = references.iter().map(|dangling| {
-        let (name, place) = namer.of(dangling.item);
+        let (name, place) = namer.name_and_location(dangling.item);
         format!(
             "{} {name}{} → {} {}",
             dangling.item.object.kind.as_str(),
@@ -280,6 +280,6 @@ pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
     Some(format!(
         "{} {lead} not in the input: {}",
         pluralize(references.len(), "object"),
-        list("object", view.expand, names)
+        format_list("object", view.expand, names)
     ))
 }

@@ -33,16 +33,16 @@ pub struct UsesView<'v> {
 impl<'v> UsesView<'v> {
     /// Renders usage for a terminal.
     pub(crate) fn text(self) -> Document {
-        text::document(self)
+        text::build_document(self)
     }
 
     /// Describes the usage of one entry in a sentence.
-    pub(crate) fn sentence(self, entry: &EntryUsage<'_>) -> String {
+    pub(crate) fn describe_usage(self, entry: &EntryUsage<'_>) -> String {
         messages::describe_usage(entry, self)
     }
 
     pub(crate) fn markdown(self) -> Document {
-        markdown::document(self)
+        markdown::build_document(self)
     }
 
     /// Returns the requested profiles, excluding context.

@@ -11,23 +11,26 @@ const NAMED: usize = 12;
 const WIDEST_NAME: usize = 32;
 const INDENT: usize = 4;
 
-pub(super) fn document(view: UsesView<'_>) -> Document {
+pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
     for profile in view.profiles() {
-        document.line([StyledText::new(messages::title(profile), TextStyle::BOLD)]);
-        document.paragraph(2, messages::subtitle(profile, &view));
-        used(profile, view, &mut document);
-        unused(profile, view, &mut document);
+        document.line([StyledText::new(
+            messages::format_title(profile),
+            TextStyle::BOLD,
+        )]);
+        document.paragraph(2, messages::format_subtitle(profile, &view));
+        write_used(profile, view, &mut document);
+        write_unused(profile, view, &mut document);
         document.blank();
     }
-    if let Some(text) = messages::dangling(&view) {
+    if let Some(text) = messages::describe_dangling(&view) {
         document.paragraph(0, text);
     }
     document.remark(|document| document.paragraph(0, messages::CAVEAT));
     document
 }
 
-fn list(title: &str, document: &mut Document) {
+fn write_heading(title: &str, document: &mut Document) {
     document.blank();
     document.line([
         StyledText::from("  "),
@@ -36,11 +39,11 @@ fn list(title: &str, document: &mut Document) {
 }
 
 /// Writes the used entries by kind, with unlisted ones last.
-fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
+fn write_used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
     let mut used: Vec<(&EntryUsage<'_>, StyledText)> = view
         .entries(profile)
         .filter(|entry| !entry.users.is_empty())
-        .map(|entry| (entry, name(entry)))
+        .map(|entry| (entry, styled_name(entry)))
         .collect();
     used.sort_by_key(|(entry, _)| entry.key.what);
     let column = used
@@ -50,10 +53,12 @@ fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) 
         .max()
         .unwrap_or(0);
     for group in used.chunk_by(|(a, _), (b, _)| a.key.what == b.key.what) {
-        list(messages::plural(group[0].0.key.what), document);
+        write_heading(messages::kind_heading(group[0].0.key.what), document);
         for (entry, name) in group {
-            let mut users =
-                Paragraph::new(INDENT + column + 2, messages::users(&entry.users, view));
+            let mut users = Paragraph::new(
+                INDENT + column + 2,
+                messages::list_users(&entry.users, view),
+            );
             if name.width() > column {
                 document.line([StyledText::from(" ".repeat(INDENT)), name.clone()]);
             } else {
@@ -66,9 +71,9 @@ fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) 
     }
 }
 
-fn name(entry: &EntryUsage<'_>) -> StyledText {
-    let name = messages::entry(entry);
-    let name = messages::presence(entry.presence)
+fn styled_name(entry: &EntryUsage<'_>) -> StyledText {
+    let name = messages::entry_name(entry);
+    let name = messages::presence_note(entry.presence)
         .map_or_else(|| name.clone(), |note| format!("{name} ({note})"));
     StyledText::new(
         name,
@@ -81,7 +86,7 @@ fn name(entry: &EntryUsage<'_>) -> StyledText {
 }
 
 /// Writes one line per kind of unused entry.
-fn unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
+fn write_unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
     if view.filter == UsageFilter::Used {
         return;
     }
@@ -98,22 +103,22 @@ fn unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document
             .iter()
             .filter(|entry| entry.key.what == kind && entry.users.is_empty())
             .filter(|entry| messages::uncertainty_note(entry) == uncertainty)
-            .map(messages::entry)
+            .map(messages::entry_name)
             .collect();
         if names.is_empty() {
             continue;
         }
         if last != Some(uncertainty) {
             match uncertainty {
-                Some(reason) => list(&format!("Usage unknown: {reason}"), document),
-                None => list("Not used in the input", document),
+                Some(reason) => write_heading(&format!("Usage unknown: {reason}"), document),
+                None => write_heading("Not used in the input", document),
             }
         }
         last = Some(uncertainty);
         let limit = if view.expand { names.len() } else { NAMED };
         let lead = vec![StyledText::from(format!(
             "{}: ",
-            pluralize(names.len(), messages::singular(kind))
+            pluralize(names.len(), messages::kind_noun(kind))
         ))];
         let text = join_truncated(&names, NAMED, limit);
         document.hanging_paragraph(INDENT, lead, text);

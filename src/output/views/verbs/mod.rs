@@ -10,7 +10,7 @@ use crate::gardener::merge::Verb;
 
 pub use json::{VerbsReport, json};
 pub use rbac::{RbacSubject, rbac};
-pub(crate) use text::document;
+pub(crate) use text::render_table;
 
 /// The verbs that are required to apply a NamespacedCloudProfile.
 #[derive(Debug)]

@@ -9,7 +9,7 @@ use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
 };
 
-pub(crate) fn document(objects: &[RequiredVerbs<'_>]) -> Document {
+pub(crate) fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
     let mut document = Document::default();
     if objects.is_empty() {
         return document;

@@ -1,7 +1,7 @@
 //! The Alibaba Cloud webhook. It runs in stages and returns after the first one that finds an error.
 
 use super::Extension;
-use super::decoding::Reaction::{Fail, MutatorRefuses};
+use super::decoding::Reaction::{Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
@@ -20,7 +20,7 @@ pub(super) static EXTENSION: Extension = Extension {
     decoders: &[
         ConfigDecoder::strict(ConfigSection::Infrastructure, Fail(Forbidden))
             .if_unset(Fail(Required)),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, MutatorRefuses)
+        ConfigDecoder::strict(ConfigSection::ControlPlane, MutatorDenies)
             .if_unset(Fail(Invalid))
             .without_header(Fail(Invalid)),
     ],

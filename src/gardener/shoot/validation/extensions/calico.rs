@@ -1,7 +1,7 @@
 //! The Calico webhook.
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Refuse};
+use super::decoding::Reaction::{Accept, Deny};
 use super::decoding::{ConfigDecoder, ConfigSection};
 use crate::base::finding::ErrorType::Invalid;
 use crate::gardener::provider::pattern::pattern_error;
@@ -18,7 +18,7 @@ use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Uns
 pub(super) static EXTENSION: Extension = Extension {
     name: "calico",
     api_version: "calico.networking.extensions.gardener.cloud/v1alpha1",
-    decoders: &[ConfigDecoder::strict(ConfigSection::Network, Refuse).without_header(Accept)],
+    decoders: &[ConfigDecoder::strict(ConfigSection::Network, Deny).without_header(Accept)],
     validate,
     ..Extension::DEFAULTS
 };

@@ -1,7 +1,7 @@
 //! The Cilium webhook.
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Refuse};
+use super::decoding::Reaction::{Accept, Deny};
 use super::decoding::{ConfigDecoder, ConfigSection};
 use crate::base::finding::ErrorType::Invalid;
 use crate::gardener::shoot::validation::context::ValidationContext;
@@ -15,7 +15,7 @@ use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
 pub(super) static EXTENSION: Extension = Extension {
     name: "cilium",
     api_version: "cilium.networking.extensions.gardener.cloud/v1alpha1",
-    decoders: &[ConfigDecoder::strict(ConfigSection::Network, Refuse).without_header(Accept)],
+    decoders: &[ConfigDecoder::strict(ConfigSection::Network, Deny).without_header(Accept)],
     validate,
     ..Extension::DEFAULTS
 };

@@ -48,9 +48,9 @@ pub(super) enum Reaction {
     /// Admission may succeed, but the extension ignores the value or fails later.
     Warn,
     /// The mutating webhook denies the request, before any validation.
-    MutatorRefuses,
+    MutatorDenies,
     /// The validating webhook denies the request without a field error.
-    Refuse,
+    Deny,
     /// The validating webhook reports a field error on the whole configuration.
     Fail(ErrorType),
 }
@@ -70,8 +70,8 @@ impl Reaction {
         let violation = match self {
             Self::Accept => return false,
             Self::Warn => collector.report_in(ValidationPhase::Warning, report),
-            Self::MutatorRefuses => collector.report_in(ValidationPhase::ProviderMutation, report),
-            Self::Refuse => collector.isolate(report),
+            Self::MutatorDenies => collector.report_in(ValidationPhase::ProviderMutation, report),
+            Self::Deny => collector.isolate(report),
             Self::Fail(error_type) => collector
                 .isolate(report)
                 .error_type(error_type)

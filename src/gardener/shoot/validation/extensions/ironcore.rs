@@ -2,7 +2,7 @@
 //! decodes, so landscapes cannot run them unchanged. Only what also fails reconciliation is an error.
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Fail, Refuse, Warn};
+use super::decoding::Reaction::{Accept, Deny, Fail, Warn};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::Invalid;
@@ -11,8 +11,8 @@ use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::violation::ValidationPhase;
 use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
 
-const fn decoder(section: ConfigSection) -> ConfigDecoder {
-    ConfigDecoder::strict(section, Refuse)
+const fn build_decoder(section: ConfigSection) -> ConfigDecoder {
+    ConfigDecoder::strict(section, Deny)
         .if_unset(Warn)
         .without_header(Warn)
 }
@@ -21,8 +21,8 @@ pub(super) static EXTENSION: Extension = Extension {
     name: "ironcore",
     api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",
     decoders: &[
-        decoder(ConfigSection::Infrastructure),
-        decoder(ConfigSection::ControlPlane),
+        build_decoder(ConfigSection::Infrastructure),
+        build_decoder(ConfigSection::ControlPlane),
     ],
     validate: |context, extension| validate(context, extension, validate_network_update),
     ..Extension::DEFAULTS
@@ -35,9 +35,9 @@ pub(super) static METAL_EXTENSION: Extension = Extension {
         ConfigDecoder {
             wrong_header: Warn,
             unknown_field: Warn,
-            ..decoder(ConfigSection::Infrastructure)
+            ..build_decoder(ConfigSection::Infrastructure)
         },
-        decoder(ConfigSection::ControlPlane),
+        build_decoder(ConfigSection::ControlPlane),
         ConfigDecoder {
             wrong_type: Fail(Invalid),
             ..ConfigDecoder::strict(ConfigSection::Worker, Warn).without_header(Accept)

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use std::net::IpAddr;
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Fail, MutatorRefuses, Refuse};
+use super::decoding::Reaction::{Accept, Deny, Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, find_missing_header};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Invalid, Required};
@@ -23,10 +23,10 @@ pub(super) static EXTENSION: Extension = Extension {
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",
     decoders: &[
         // Only the validator needs the header: see `require_header`.
-        ConfigDecoder::strict(ConfigSection::Infrastructure, MutatorRefuses)
-            .if_unset(MutatorRefuses)
+        ConfigDecoder::strict(ConfigSection::Infrastructure, MutatorDenies)
+            .if_unset(MutatorDenies)
             .without_header(Accept),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, Fail(Invalid)).if_unset(Refuse),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Fail(Invalid)).if_unset(Deny),
     ],
     validate,
     validates_workerless: true,

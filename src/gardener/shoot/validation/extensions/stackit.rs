@@ -1,7 +1,7 @@
 //! The STACKIT webhook. It checks neither the profile nor zones and volumes.
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Refuse, Warn};
+use super::decoding::Reaction::{Accept, Deny, Warn};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, is_unknown_field};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::Invalid;
@@ -18,8 +18,8 @@ pub(super) static EXTENSION: Extension = Extension {
     name: "stackit",
     api_version: "stackit.provider.extensions.gardener.cloud/v1alpha1",
     decoders: &[
-        ConfigDecoder::strict(ConfigSection::Infrastructure, Refuse).without_header(Accept),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::Infrastructure, Deny).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Deny).without_header(Accept),
         ConfigDecoder::strict(ConfigSection::Worker, Warn).without_header(Accept),
     ],
     validate,

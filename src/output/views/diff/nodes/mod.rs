@@ -217,7 +217,7 @@ fn describe_fleet<'a>(
         ..ReportEntry::new(Category::Nodes, heading, text)
     };
     entry.add_detail("note", explain_action(first));
-    let affected: Vec<_> = pools.iter().map(|pool| pool.affected()).collect();
+    let affected: Vec<_> = pools.iter().map(|pool| pool.affected_pool()).collect();
     entry.add_affected(&affected, context.sources, context.expand);
     let cause = &first.change.causes[0];
     NodeEntry {

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{JsonArtifact, artifact};
+use super::{JsonArtifact, convert_artifact};
 use crate::analysis::messages::bastion as describe;
 use crate::gardener::matching::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
@@ -105,7 +105,7 @@ struct VersionCandidate<'a> {
     reason: Option<VersionExclusion<'a>>,
 }
 
-pub(super) fn bastion<'v>(
+pub(super) fn convert_bastion<'v>(
     view: &'v MatchView<'_, '_, '_>,
     bastion: &BastionSelection<'v>,
     options: MatchDisplayOptions,
@@ -139,17 +139,20 @@ pub(super) fn bastion<'v>(
         reason: bastion.fault,
         message: describe::describe_failure(matcher, bastion, view.answers.now),
         canonical_version: resolved.as_ref().map(|resolved| resolved.version.clone()),
-        artifacts: view
-            .artifacts
-            .and(resolved)
-            .map(|resolved| resolved.artifacts.into_iter().map(artifact).collect()),
+        artifacts: view.artifacts.and(resolved).map(|resolved| {
+            resolved
+                .artifacts
+                .into_iter()
+                .map(convert_artifact)
+                .collect()
+        }),
         unavailable_in: unavailable_regions(view, bastion),
         wanted_architectures: bastion.wanted.iter().copied().collect(),
-        candidates: options.explain.then(|| candidates(view, bastion)),
+        candidates: options.explain.then(|| convert_candidates(view, bastion)),
     }
 }
 
-fn candidates<'v>(
+fn convert_candidates<'v>(
     view: &'v MatchView<'_, '_, '_>,
     bastion: &BastionSelection<'v>,
 ) -> Candidates<'v> {

@@ -15,7 +15,7 @@ use crate::gardener::matching::{
     MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
 };
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
-use crate::output::views::match_::artifacts::{fallback, look_up};
+use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
 
 use bastion::JsonBastion;
@@ -299,11 +299,17 @@ pub fn json<'v>(
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
         fits: profiles.iter().any(MatchView::any_compatible),
-        profiles: profiles.iter().map(|view| profile(view, options)).collect(),
+        profiles: profiles
+            .iter()
+            .map(|view| convert_profile(view, options))
+            .collect(),
     }
 }
 
-fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) -> JsonProfile<'v> {
+fn convert_profile<'v>(
+    view: &'v MatchView<'_, '_, '_>,
+    options: MatchDisplayOptions,
+) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
     let definition = |definition: &'v capability::Definition<'_>| Definition {
         name: *definition.name,
@@ -317,13 +323,13 @@ fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) ->
                 image
                     .groups
                     .iter()
-                    .map(|versions| answer(view, group, image, versions, options)),
+                    .map(|versions| convert_result(view, group, image, versions, options)),
             );
             let name = view.image_name(image.image);
-            defaults.push(default(view, group, Some(name), &image.default));
+            defaults.push(convert_default(view, group, Some(name), &image.default));
         }
         if view.answers.asked != QueriedSide::Image {
-            defaults.push(default(view, group, None, &group.default));
+            defaults.push(convert_default(view, group, None, &group.default));
         }
     }
     JsonProfile {
@@ -344,11 +350,11 @@ fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) ->
         bastion: view
             .bastion
             .as_ref()
-            .map(|selection| bastion::bastion(view, selection, options)),
+            .map(|selection| bastion::convert_bastion(view, selection, options)),
     }
 }
 
-fn answer<'v>(
+fn convert_result<'v>(
     view: &'v MatchView<'_, '_, '_>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: &'v ImageAnswer<'_, '_, '_>,
@@ -358,17 +364,18 @@ fn answer<'v>(
     let matcher = view.matcher;
     let (machine, first) = (group.machines[0], versions.versions[0]);
     let compared = matcher.compare(view.origins, machine, first);
-    let selection = |selection: &FlavorSelection<'v>| self::selection(view, first, selection);
+    let selection =
+        |selection: &FlavorSelection<'v>| self::convert_selection(view, first, selection);
     let can_start = |version: &usize| {
         matcher.current(*version, view.answers.now).is_active() && view.can_start(machine, *version)
     };
     JsonAnswer {
-        machine_types: messages::machines(view, group),
+        machine_types: messages::plain_machine_names(view, group),
         image: view.image_name(image.image),
         versions: versions
             .versions
             .iter()
-            .map(|version| self::version(view, machine, *version))
+            .map(|version| self::convert_version(view, machine, *version))
             .collect(),
         fits: group.usable
             && versions.verdict == PairVerdict::Fits
@@ -380,16 +387,20 @@ fn answer<'v>(
         } else {
             Vec::new()
         },
-        machine_type: sides(&compared, &compared.machine),
-        flavors: flavors(&compared),
+        machine_type: convert_values(&compared, &compared.machine),
+        flavors: convert_flavors(&compared),
         selection: (!matcher.vocabulary().is_empty()).then(|| selection(&compared.selection)),
         documented: compared.documented.as_ref().map(selection),
         rows: (options.explain && !matcher.vocabulary().is_empty())
-            .then(|| rows(view, machine, first)),
+            .then(|| build_bit_rows(view, machine, first)),
     }
 }
 
-fn version<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, index: usize) -> JsonVersion<'v> {
+fn convert_version<'v>(
+    view: &'v MatchView<'_, '_, '_>,
+    machine: usize,
+    index: usize,
+) -> JsonVersion<'v> {
     let version = &view.matcher.versions()[index];
     let state = view.matcher.current(index, view.answers.now);
     let changes = version.version.expirable.transitions().into_iter();
@@ -409,19 +420,19 @@ fn version<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, index: usize) ->
             })
             .collect(),
         artifacts: view.artifacts.map(|_| {
-            let answers = look_up(view, machine, index).into_iter();
+            let answers = look_up_artifacts(view, machine, index).into_iter();
             answers
                 .map(|regional| JsonArtifact {
-                    fallback_flavor: fallback(view, (machine, index), &regional)
+                    fallback_flavor: find_fallback(view, (machine, index), &regional)
                         .map(|fallback| fallback.used),
-                    ..artifact(regional)
+                    ..convert_artifact(regional)
                 })
                 .collect()
         }),
     }
 }
 
-pub(super) fn artifact<'v>(regional: InRegions<'v, 'v>) -> JsonArtifact<'v> {
+pub(super) fn convert_artifact<'v>(regional: InRegions<'v, 'v>) -> JsonArtifact<'v> {
     let (artifact, failure) = (regional.found.as_ref().ok(), regional.found.as_ref().err());
     JsonArtifact {
         regions: regional.regions,
@@ -433,7 +444,7 @@ pub(super) fn artifact<'v>(regional: InRegions<'v, 'v>) -> JsonArtifact<'v> {
     }
 }
 
-fn sides<'t>(
+fn convert_values<'t>(
     compared: &CapabilityComparison<'t>,
     sides: &[ComparedValues<'t>],
 ) -> Vec<JsonSide<'t>> {
@@ -445,18 +456,18 @@ fn sides<'t>(
     compared.capabilities.iter().zip(sides).map(side).collect()
 }
 
-fn flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t>> {
+fn convert_flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t>> {
     let flavors = compared.flavors.iter().enumerate();
     let flavors = flavors.map(|(index, flavor)| JsonFlavor {
         index,
         compatible: flavor.fits(),
-        capabilities: sides(compared, &flavor.values),
+        capabilities: convert_values(compared, &flavor.values),
         clashes: messages::clashing_capabilities(compared, flavor),
     });
     flavors.collect()
 }
 
-fn selection<'v>(
+fn convert_selection<'v>(
     view: &'v MatchView<'_, '_, '_>,
     version: usize,
     selection: &FlavorSelection<'v>,
@@ -477,7 +488,11 @@ fn selection<'v>(
     }
 }
 
-fn rows<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, version: usize) -> JsonRows<'v> {
+fn build_bit_rows<'v>(
+    view: &'v MatchView<'_, '_, '_>,
+    machine: usize,
+    version: usize,
+) -> JsonRows<'v> {
     let layout = view.matcher.layout();
     let row = |row: &CapabilityRow<'_>| {
         layout
@@ -502,7 +517,7 @@ fn rows<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, version: usize) -> 
     }
 }
 
-fn default<'v>(
+fn convert_default<'v>(
     view: &'v MatchView<'_, '_, '_>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: Option<&'v str>,
@@ -528,7 +543,7 @@ fn default<'v>(
         });
     }
     JsonDefault {
-        machine_types: messages::machines(view, group),
+        machine_types: messages::plain_machine_names(view, group),
         image,
         version: view.version,
         gets,

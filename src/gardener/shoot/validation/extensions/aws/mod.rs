@@ -3,7 +3,7 @@
 mod worker;
 
 use super::Extension;
-use super::decoding::Reaction::{Accept, Fail, MutatorRefuses};
+use super::decoding::Reaction::{Accept, Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, find_missing_header};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::Invalid;
@@ -26,8 +26,8 @@ pub(super) static EXTENSION: Extension = Extension {
     api_version: "aws.provider.extensions.gardener.cloud/v1alpha1",
     decoders: &[
         // The mutator decodes these two sections itself, and completes their headers.
-        ConfigDecoder::strict(ConfigSection::Infrastructure, MutatorRefuses).without_header(Accept),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, MutatorRefuses).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::Infrastructure, MutatorDenies).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, MutatorDenies).without_header(Accept),
         ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid)),
     ],
     validate,

@@ -6,7 +6,7 @@ mod worker;
 use std::collections::{HashMap, HashSet};
 
 use super::Extension;
-use super::decoding::Reaction::{Fail, Refuse};
+use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
@@ -30,7 +30,7 @@ pub(super) static EXTENSION: Extension = Extension {
     decoders: &[
         ConfigDecoder::strict(ConfigSection::Infrastructure, Fail(Forbidden))
             .if_unset(Fail(Required)),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Deny),
         ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid)),
     ],
     validate,

@@ -3,7 +3,7 @@
 mod worker;
 
 use super::Extension;
-use super::decoding::Reaction::{Fail, Refuse};
+use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::{Invalid, Required};
@@ -24,8 +24,8 @@ pub(super) static EXTENSION: Extension = Extension {
     name: "openstack",
     api_version: "openstack.provider.extensions.gardener.cloud/v1alpha1",
     decoders: &[
-        ConfigDecoder::strict(ConfigSection::Infrastructure, Refuse).if_unset(Fail(Required)),
-        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse).if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::Infrastructure, Deny).if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Deny).if_unset(Fail(Required)),
         ConfigDecoder {
             infers_kind: true,
             ..ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid))
