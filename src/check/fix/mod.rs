@@ -89,11 +89,21 @@ impl FixResult {
                 .into_iter()
                 .filter(|(key, count)| previous.get(key).is_none_or(|previous| count > previous));
             let regressed_files: BTreeSet<FileId> = increased.map(|((file, _), _)| file).collect();
-            let blamed = dependencies
-                .dependencies(&regressed_files)
-                .into_iter()
-                .filter(|file| self.fixed.contains_key(file))
-                .collect::<BTreeSet<_>>();
+            if regressed_files.is_empty() {
+                return;
+            }
+            let fixed_among = |mut files: BTreeSet<FileId>| {
+                files.retain(|file| self.fixed.contains_key(file));
+                files
+            };
+            let mut blamed = fixed_among(dependencies.dependencies(&regressed_files));
+            if blamed.is_empty() {
+                // A fix can add a reference, and an inherited error points into the parent's file.
+                let current = FileDependencies::new(&self.sources, job);
+                let mut related = current.dependencies(&regressed_files);
+                related.append(&mut current.dependents(&regressed_files));
+                blamed = fixed_among(related);
+            }
             if blamed.is_empty() {
                 return;
             }
@@ -102,8 +112,8 @@ impl FixResult {
     }
 }
 
-/// Applies the fixes in a result of [`crate::check::lint::lint_among`]. Like that function, it validates
-/// an update as a replacement.
+/// Applies the fixes in a result of [`crate::check::lint::lint_with_context`]. Like that function, it
+/// validates an update as a replacement.
 #[must_use]
 pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     if job.old.is_empty() {
