@@ -184,16 +184,14 @@ pub(super) fn lint_shoot<'a>(
     let gaps = ManifestGaps(&item.unread, undecodable);
     let old_gaps = old.map(|old| ManifestGaps(&old.unread, &old.refused));
     let previous = match (replaced, stored) {
-        (Some((old, shoot)), _) if !old.is_same_object(item) => {
-            PreviousShoot::Replaced(SubmittedShoot {
-                manifest: old.cursor(),
-                shoot,
-                unknown: old_gaps.as_ref().and_then(ManifestGaps::if_any),
-                profile: to_availability(profiles.find_profile(old, shoot)),
-            })
-        }
-        (_, Some(_)) => PreviousShoot::Identical,
-        (_, None) => PreviousShoot::Absent,
+        (Some((old, shoot)), _) => PreviousShoot::Replaced(SubmittedShoot {
+            manifest: old.cursor(),
+            shoot,
+            unknown: old_gaps.as_ref().and_then(ManifestGaps::if_any),
+            profile: to_availability(profiles.find_profile(old, shoot)),
+        }),
+        (None, Some(_)) => PreviousShoot::Identical,
+        (None, None) => PreviousShoot::Absent,
     };
     let decision = decide_admission(AdmissionRequest {
         new: SubmittedShoot {
@@ -239,7 +237,8 @@ pub(super) fn lint_shoot<'a>(
     findings.append(&mut errors_to_findings(&view));
 
     rules::older_releases::check_shoot(&view, findings);
-    add_violations(&view, &decision.validation, deployment, findings);
+    let old = replaced.map(|(old, _)| old);
+    add_violations(&view, old, &decision.validation, deployment, findings);
     add_forecast_warnings(&view, extension.images, is_blocked, findings);
 
     for rule in SHOOT_RULES.iter() {

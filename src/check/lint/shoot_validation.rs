@@ -16,15 +16,16 @@ pub(super) fn is_stored(item: &DecodedObject<'_>, deployment: &Deployment) -> bo
         || root.field("metadata").field("uid").is_set()
 }
 
-/// Adds the violations of a Shoot to `findings`, which holds its other findings.
+/// Adds the violations of a Shoot to `findings`, which holds its other findings. `old` is the
+/// Shoot that it replaces.
 pub(super) fn add_violations(
     view: &ShootView<'_>,
+    old: Option<&DecodedObject<'_>>,
     outcome: &ValidationOutcome,
     deployment: &Deployment,
     findings: &mut Vec<Finding>,
 ) {
     let item = view.item;
-    let old = view.old.filter(|old| !old.is_same_object(item));
     if outcome.violations.is_empty() {
         return;
     }
