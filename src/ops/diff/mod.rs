@@ -17,7 +17,6 @@ mod shadows;
 mod shoots;
 mod stored_shoots;
 mod unanalyzed;
-mod unnamed_versions;
 mod unreadable;
 mod unreadable_values;
 mod verdict;

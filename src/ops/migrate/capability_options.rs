@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use super::{MigrationFailure, MigrationRequest};
+use super::MigrationFailure;
 use crate::analysis::messages::{closest_match, did_you_mean, quoted, quoted_list};
 use crate::base::model::cloudprofile::CapabilityDefinition;
 use crate::base::model::name::{NameFault, unprefixed_fault};
@@ -185,13 +185,6 @@ pub(super) struct CapabilityOptions {
 }
 
 impl CapabilityOptions {
-    pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
-        Self {
-            capabilities: request.axes.to_vec(),
-            assignments: request.given.to_vec(),
-        }
-    }
-
     /// Whether a capability is assigned to any machine type.
     pub(crate) fn assigns(&self, name: &str) -> bool {
         self.assignments

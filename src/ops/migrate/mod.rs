@@ -3,6 +3,7 @@
 
 mod capability_options;
 mod documents;
+mod failure;
 mod family;
 mod images;
 mod merge_versions;
@@ -19,11 +20,12 @@ use std::collections::BTreeSet;
 
 pub use capability_options::{CapabilityAssignment, CapabilitySpec};
 pub use documents::MigrationInputs;
+pub use failure::MigrationFailure;
 pub use plan::plan_migration;
 pub use pools::{PoolChange, PoolImageResult, PoolVerification};
 pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
-pub use types::{MigrationFailure, MigrationPlan, MigrationRequest, ProfileMigration};
+pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
 pub use verification::{
     ArtifactDifference, DifferenceCause, FileRevision, MigrationVerification, VerificationRequest,
     prove,

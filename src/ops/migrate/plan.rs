@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::documents::{MigrationInputs, SplitDocuments};
+use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, MigratedParent, MigrationRole, OriginalParent};
 use super::merge_versions::merge_variant_versions;
 use super::pools::verify_pools;
@@ -11,7 +12,7 @@ use super::selection::{
 };
 use super::stages::plan_stages;
 use super::suggest::VersionMerge;
-use super::types::{MigrationFailure, MigrationPlan, MigrationRequest, ProfileMigration};
+use super::types::{MigrationPlan, MigrationRequest, ProfileMigration};
 use super::verification::{
     ArtifactDifference, FileRevision, MigrationVerification, VerificationRequest, verify_migration,
 };

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
+use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, enables_acceleration};
 use super::suggest::{
     CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge, is_built_in,
     suggest_capabilities,
 };
-use super::types::{MigrationFailure, MigrationRequest};
+use super::types::MigrationRequest;
 use crate::analysis::landscape::{Landscape, ObjectSpec};
 use crate::analysis::messages;
 use crate::analysis::resolution::extension::ProfileExtension;
@@ -32,7 +33,7 @@ impl SelectedCapabilities {
     /// Only the capabilities from the command line.
     pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
         Self {
-            options: CapabilityOptions::from_request(request),
+            options: request.capability_options(),
             suggestions: Vec::new(),
         }
     }
@@ -164,7 +165,9 @@ fn validate_options(
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
-    CapabilityOptions::from_request(request).validate(&known, &machine_types)
+    request
+        .capability_options()
+        .validate(&known, &machine_types)
 }
 
 /// Records the objects that use versions that would be merged away.

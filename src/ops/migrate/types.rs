@@ -1,12 +1,10 @@
 //! The options and results of a migration.
 
-use std::fmt;
-
-use super::capability_options::{CapabilityAssignment, CapabilitySpec};
+use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
 use super::pools::PoolVerification;
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
-use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationVerification};
+use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationVerification};
 
 /// The user's choices for a migration.
 #[derive(Clone, Copy, Debug, Default)]
@@ -22,6 +20,15 @@ pub struct MigrationRequest<'r> {
     pub stage: Option<MigrationStep>,
     /// Whether to migrate profiles that already have errors.
     pub force: bool,
+}
+
+impl MigrationRequest<'_> {
+    pub(super) fn capability_options(self) -> CapabilityOptions {
+        CapabilityOptions {
+            capabilities: self.axes.to_vec(),
+            assignments: self.given.to_vec(),
+        }
+    }
 }
 
 /// The result for all input files.
@@ -44,36 +51,6 @@ impl MigrationPlan {
     pub fn holds(&self) -> bool {
         self.profiles.iter().all(ProfileMigration::holds)
             && self.pools.as_ref().is_none_or(PoolVerification::holds)
-    }
-}
-
-/// Why a profile of a run cannot be migrated.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MigrationFailure {
-    /// The reason, as a sentence.
-    pub why: MigrationErrorMessage,
-    /// Details to print on separate lines.
-    pub details: Vec<String>,
-}
-
-/// Over several lines, if there are details.
-impl fmt::Display for MigrationFailure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.why)?;
-        self.details
-            .iter()
-            .try_for_each(|detail| write!(f, "\n  {detail}"))
-    }
-}
-
-impl std::error::Error for MigrationFailure {}
-
-impl From<MigrationErrorMessage> for MigrationFailure {
-    fn from(why: MigrationErrorMessage) -> Self {
-        Self {
-            why,
-            details: Vec::new(),
-        }
     }
 }
 

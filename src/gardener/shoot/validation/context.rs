@@ -299,6 +299,15 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             .get(path)
     }
 
+    /// Requires that the pod and service ranges do not change once they are set.
+    pub(crate) fn require_unchanged_ranges(&self, old: &ShootSections<'_>) {
+        for path in ["networking.pods", "networking.services"] {
+            if old.spec.has(path) && self.seed_default(path).differs(old.spec.get(path)) {
+                self.new.spec.get(path).immutable(old.spec.get(path));
+            }
+        }
+    }
+
     pub(crate) fn is_scheduled(&self) -> bool {
         self.effective("seedName").is_set()
     }

@@ -233,7 +233,7 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
     if !is_type_defaulted(context, new) && !is_type_defaulted(context, old) {
         new.networking.require_unchanged(old.networking, &["type"]);
     }
-    require_unchanged_ranges(context, old);
+    context.require_unchanged_ranges(old);
     let (families, previous) = (
         new.networking.get("ipFamilies"),
         old.networking.get("ipFamilies"),
@@ -244,17 +244,5 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
         families
             .forbidden(Immutable, "can change only between [IPv4] and [IPv4, IPv6]")
             .related(previous, "previous value");
-    }
-}
-
-/// Requires that the pod and service ranges do not change once they are set.
-pub(super) fn require_unchanged_ranges(
-    context: &ValidationContext<'_, '_>,
-    old: &ShootSections<'_>,
-) {
-    for path in ["networking.pods", "networking.services"] {
-        if old.spec.has(path) && context.seed_default(path).differs(old.spec.get(path)) {
-            context.new.spec.get(path).immutable(old.spec.get(path));
-        }
     }
 }

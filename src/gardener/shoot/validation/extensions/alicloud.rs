@@ -9,7 +9,6 @@ use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
-use crate::gardener::shoot::validation::networking::require_unchanged_ranges;
 use crate::gardener::shoot::validation::table::FieldRequirement::{Format, NotEmpty};
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Network};
@@ -209,5 +208,5 @@ fn validate_range_update(context: &ValidationContext<'_, '_>, _: &ProviderConfig
         .new
         .networking
         .require_unchanged_once_set(old.networking, &["nodes"]);
-    require_unchanged_ranges(context, old);
+    context.require_unchanged_ranges(old);
 }

@@ -1,5 +1,7 @@
 //! Finds the reasons why the verdict on a change may be uncertain.
 
+mod unnamed_versions;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing, ObjectId};
@@ -11,7 +13,6 @@ use crate::base::model::object::qualified_name;
 use crate::base::source::{FileId, Place};
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
-use crate::ops::diff::unnamed_versions::find_unnamed_versions;
 
 /// Missing information on which the verdict depends.
 #[derive(Clone, Debug)]
@@ -143,7 +144,7 @@ pub(super) fn find_open_questions<'a>(
         .filter_map(|pair| pair.new)
         .map(|item| (item.object_id(), item))
         .collect();
-    questions.extend(find_unnamed_versions(pairs, revisions));
+    questions.extend(unnamed_versions::find_unnamed_versions(pairs, revisions));
     questions.extend(find_duplicate_shoots(&changed, revisions));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
