@@ -1,0 +1,15 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: three, namespace: garden-x}
+spec:
+  cloudProfile: {name: example}
+  region: europe
+  kubernetes: {version: 1.34.2}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+  provider:
+    type: example
+    workers:
+    - {name: three-a, minimum: 1, maximum: 2, machine: {type: gone}}
+    - {name: three-b, minimum: 1, maximum: 2, machine: {type: gone}}
