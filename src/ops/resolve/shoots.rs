@@ -177,11 +177,9 @@ fn resolve_shoot<'v>(
     sources: &'v Sources,
     settings: &Settings,
 ) -> ResolvedShoot<'v> {
-    let validated = profile.admit(
-        shoot,
-        settings.operation == Operation::Create,
-        item.object.meta.is_deleted(),
-    );
+    // A running Shoot keeps the entries that a new one could not use.
+    let is_unchanged = item.object.meta.is_deleted() || item.source.is_stored();
+    let validated = profile.admit(shoot, settings.operation == Operation::Create, is_unchanged);
     let is_readable = |parts: &[&'static str]| profile.usable.unread(parts).is_none();
     let mut stored = profile.stored(shoot).shoot;
     revert_unreliable_defaults(&mut stored, shoot, is_readable);

@@ -78,7 +78,19 @@ fn report_results(
     io: &mut Io<'_>,
 ) -> CliResult {
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
+        let exports = &snapshot.sources.deployment().exports;
+        if args.write && exports.iter().any(|export| export.shoots > 0) {
+            return Err(CliError::input(
+                "the input has no Shoot manifest, and --print does not print stored Shoots",
+            ));
+        }
         return Err(CliError::input("the input has no Shoot"));
+    }
+    if has_stored_state(&resolved.shoots, snapshot) {
+        io.complain(
+            "warning: manifests are validated on their own, so the API server may still reject \
+             them as updates of the stored Shoots; `cpcap lint` checks that",
+        );
     }
     shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
@@ -123,6 +135,17 @@ fn report_results(
         is_complete,
         selected.iter().any(|shoot| !shoot.refusals.is_empty()),
     ))
+}
+
+/// Whether the manifest of one of the Shoots stands in for a stored Shoot.
+fn has_stored_state(shoots: &[ResolvedShoot<'_>], snapshot: &Snapshot<'_>) -> bool {
+    snapshot.sources.iter().any(|(_, source)| {
+        source.has_stored_shoots()
+            && shoots.iter().any(|shoot| {
+                !shoot.item.source.is_stored()
+                    && source.is_superseded(|| shoot.item.object.owned_key())
+            })
+    })
 }
 
 fn print_shoots(
