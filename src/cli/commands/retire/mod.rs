@@ -41,6 +41,12 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)),
         now,
     )?;
+    if args.notice.is_some() && args.what == WhatArg::MachineType {
+        io.complain(
+            "warning: the period of --notice is ignored, because a machine type has no expiration \
+             date; `usable: false` takes effect as soon as it is deployed",
+        );
+    }
     let request = InputRequest {
         profiles: &args.profile.profiles,
         now: args.clock.now,

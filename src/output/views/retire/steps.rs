@@ -51,7 +51,10 @@ impl RetireReport<'_> {
         }
         let when = match self.state {
             RetirementState::Removable => now,
-            _ if steps.is_empty() => format!("Once it is unused{}", after.trim_end_matches(", ")),
+            _ if steps.is_empty() => match end {
+                Some(end) => format!("After {}, once it is unused", messages::format_date(end)),
+                None => "Once it is unused".to_owned(),
+            },
             _ => format!("Finally, {after}once it is unused"),
         };
         steps.push(RetirementStep {
