@@ -49,6 +49,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 UnselectedReason::Value(capability, values) => {
                     report_incompatible(&classes, first, &unselected, Some((capability, &values)))
                 }
+                UnselectedReason::OnlyUnusable(machine) => {
+                    report_only_unusable(first, &unselected, machine)
+                }
                 UnselectedReason::Combination(_) => {
                     report_incompatible(&classes, first, &unselected, None)
                 }
@@ -74,6 +77,22 @@ fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
             messages::pluralize(rest.len(), "further flavor")
         )
     }
+}
+
+fn report_only_unusable(
+    first: UnselectedFlavor<'_>,
+    unselected: &[UnselectedFlavor<'_>],
+    machine: &str,
+) -> FindingBuilder {
+    let message = format!(
+        "{} {} selected only for unusable machine types such as {}",
+        describe_flavors(unselected),
+        if unselected.len() == 1 { "is" } else { "are" },
+        messages::quoted(machine)
+    );
+    names::report_flavor(first.version, first.flavor, message)
+        .severity(Severity::Note)
+        .help("remove the flavor together with these machine types, once no worker pool uses them")
 }
 
 fn report_incompatible(

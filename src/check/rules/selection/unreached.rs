@@ -17,6 +17,8 @@ pub(super) enum UnselectedReason<'a> {
     Combination(&'a CapabilityRow<'a>),
     /// Selection always prefers these flavors.
     Outranked(&'a CapabilityRow<'a>, Vec<&'a CapabilityRow<'a>>),
+    /// Only unusable machine types, such as this one, select it. Existing pools still need it.
+    OnlyUnusable(&'a str),
 }
 
 /// A flavor that selection never chooses.
@@ -54,6 +56,17 @@ pub(super) fn unselected_flavors<'a>(
     let mut unselected = Vec::new();
     for (index, row) in class.first.flavors.iter().enumerate() {
         if chosen.contains(&index) || !classes.is_valid_flavor(class.first, index) {
+            continue;
+        }
+        let unusable = classes.unusable().iter().copied().find(|machine| {
+            let answer = classes
+                .matcher
+                .answer_of_classes(machine.class, class.class);
+            matches!(answer.selected, SelectionOutcome::One(flavor) if flavor == index)
+        });
+        if let Some(machine) = unusable {
+            let reason = UnselectedReason::OnlyUnusable(*machine.machine_type.name);
+            unselected.push((reason, index, None));
             continue;
         }
         let compatible: Vec<_> = classes
