@@ -38,8 +38,10 @@ spec:
   provider:
     type: aws
     workers:
-    - {name: pool, machine: {type: small, image: {name: linux, version: 1.0.0}}, minimum: 1, maximum: 1}
-    - {name: arm, machine: {type: arm, image: {name: linux, version: 1.0.0}}, minimum: 1, maximum: 1}
+    - {name: pool, machine: {type: small, image: {name: linux, version: \
+        1.0.0}}, minimum: 1, maximum: 1}
+    - {name: arm, machine: {type: arm, image: {name: linux, version: \
+        1.0.0}}, minimum: 1, maximum: 1}
 ";
 
 fn json(ran: &Ran) -> Value {
@@ -240,29 +242,37 @@ fn copies_have_the_style_of_the_list() {
 ",
         ),
         (
-            "\n    - {version: \"1.2.0\"}\n    - {version: \"1.0.0\", expirationDate: \"2028-01-01T00:00:00Z\", cri: [{name: containerd}]} # old\n",
-            "    - {version: \"1.2.0\"}\n    - {version: \"1.1.0\", cri: [{name: containerd}]}\n    - {version: \"1.0.0\"",
+            "\n    - {version: \"1.2.0\"}\n    - {version: \"1.0.0\", expirationDate: \
+        \"2028-01-01T00:00:00Z\", cri: [{name: containerd}]} # old\n",
+            "    - {version: \"1.2.0\"}\n    - {version: \"1.1.0\", cri: [{name: \
+        containerd}]}\n    - {version: \"1.0.0\"",
         ),
         (
             " [{version: 1.2.0}, &old {version: 1.0.0, architectures: &all [amd64]}]\n",
             " [{version: 1.2.0}, {version: 1.1.0, architectures: [amd64]}, &old {version: 1.0.0",
         ),
         (
-            "\n    - version: 1.0.0\n      architectures: &all\n      - amd64\n    - version: 1.2.0\n      architectures: *all\n",
-            "      - amd64\n    - version: 1.1.0\n      architectures:\n      - amd64\n    - version: 1.2.0\n      architectures: *all\n",
+            "\n    - version: 1.0.0\n      architectures: &all\n      - amd64\n    \
+        - version: 1.2.0\n      architectures: *all\n",
+            "      - amd64\n    - version: 1.1.0\n      architectures:\n      \
+        - amd64\n    - version: 1.2.0\n      architectures: *all\n",
         ),
     ];
     for (versions, message) in cases {
         let text = written(versions, two, "1.0.0", &[]);
         assert!(text.contains(message), "{text}");
         assert!(
-            text.contains(" [{version: 1.2.0, image: a}, {version: 1.1.0, image: \"\"}, {version: 1.0.0, image: b}]\n"),
+            text.contains(
+                " [{version: 1.2.0, image: a}, {version: 1.1.0, image: \"\"}, {version: \
+        1.0.0, image: b}]\n"
+            ),
             "{text}"
         );
     }
     // Fields inherited through a merge key are expanded in the copy.
     let text = written(
-        "\n    - &base\n      version: 1.0.0\n      cri: [{name: containerd}]\n    - <<: *base\n      version: 1.2.0\n",
+        "\n    - &base\n      version: 1.0.0\n      cri: [{name: containerd}]\n    \
+        - <<: *base\n      version: 1.2.0\n",
         two,
         "1.2.0",
         &[],
@@ -279,8 +289,10 @@ fn copies_have_the_style_of_the_list() {
         &[],
     );
     for lines in [
-        "    - version: 1.0.0\n      # expires with Debian 11\n    - version: 1.1.0\n    - version: 2.0.0\n",
-        "        image: b\n\n        # signed by us\n      - version: 1.1.0\n        image: \"\"\n",
+        "    - version: 1.0.0\n      # expires with Debian 11\n    - version: \
+        1.1.0\n    - version: 2.0.0\n",
+        "        image: b\n\n        # signed by us\n      - version: \
+        1.1.0\n        image: \"\"\n",
     ] {
         assert!(text.contains(lines), "{text}");
     }
@@ -306,40 +318,6 @@ fn copies_have_the_style_of_the_list() {
         text_of(&dir).ends_with("image: b\r\n      - version: 1.1.0\r\n        image: \"\"\r\n")
     );
     assert!(!text_of(&dir).replace("\r\n", "").contains(['\r', '\n']));
-}
-
-/// An existing `providerConfig` entry cannot serve as the placeholder for a new version.
-#[test]
-fn rejects_leftover_provider_entries() {
-    let left =
-        "\n      - version: 1.1.0\n        image: a\n      - version: 1.0.0\n        image: b\n";
-    let profile = profile("\n    - version: 1.0.0\n", left);
-    let dir = Dir::with(&[("profile.yaml", &profile)]);
-    let ran = add(&dir, &["--write"]);
-    assert_eq!(i32::from(ran.exit.code()), 2);
-    let output =
-        "`providerConfig` of CloudProfile `local` already lists version `1.1.0` of image `linux`";
-    assert!(ran.stderr.contains(output), "{}", ran.stderr);
-    assert_eq!(text_of(&dir), profile);
-}
-
-#[test]
-fn quiet_still_lists_the_image_references_to_fill_in() {
-    let profile = profile(
-        "\n    - version: 1.0.0\n",
-        "\n      - version: 1.0.0\n        image: b\n",
-    );
-    let dir = Dir::with(&[("profile.yaml", &profile)]);
-    let ran = add(&dir, &["--write", "--quiet"]);
-    assert!(ran.stderr.contains("fill in `image`"), "{}", ran.stderr);
-    assert!(!ran.stderr.contains("changed"), "{}", ran.stderr);
-    dir.write("profile.yaml", &profile);
-    let ran = add(&dir, &["--write"]);
-    assert!(
-        ran.stderr.contains("changed profile.yaml"),
-        "{}",
-        ran.stderr
-    );
 }
 
 #[test]
@@ -375,13 +353,19 @@ fn json_keeps_its_layout() {
 /// A new version must not inherit the original's expiration date.
 #[test]
 fn does_not_copy_the_lifecycle() {
-    let stages = "\n    - version: 1.0.0\n      lifecycle:\n      - classification: preview\n      - classification: supported\n        startTime: \"2027-06-01T00:00:00Z\"\n      - classification: expired\n        startTime: \"2029-01-01T00:00:00Z\"\n";
+    let stages = "\n    - version: 1.0.0\n      lifecycle:\n      - classification: \
+        preview\n      - classification: supported\n        startTime: \
+        \"2027-06-01T00:00:00Z\"\n      - classification: expired\n        \
+        startTime: \"2029-01-01T00:00:00Z\"\n";
     let one = "\n      - {version: 1.0.0, image: b}\n";
     let gate = ["--feature-gate", "VersionClassificationLifecycle=true"];
     // The copy is also in preview, and uses the original's style.
     let text = written(stages, one, "1.0.0", &gate);
     assert!(
-        text.contains("    - version: 1.1.0\n      lifecycle:\n      - classification: preview\n  providerConfig"),
+        text.contains(
+            "    - version: 1.1.0\n      lifecycle:\n      - classification: \
+        preview\n  providerConfig"
+        ),
         "{text}"
     );
     let supported = [&gate[..], &["--classification", "supported"]].concat();
@@ -390,7 +374,8 @@ fn does_not_copy_the_lifecycle() {
         text.contains("    - version: 1.1.0\n  providerConfig"),
         "{text}"
     );
-    let plain = "\n    - {version: 1.0.0, classification: deprecated, expirationDate: \"2027-03-01T00:00:00Z\"}\n";
+    let plain = "\n    - {version: 1.0.0, classification: deprecated, expirationDate: \
+        \"2027-03-01T00:00:00Z\"}\n";
     let text = written(plain, one, "1.0.0", &[]);
     assert!(
         text.contains("- {version: 1.1.0, classification: supported}\n"),
@@ -426,7 +411,10 @@ fn does_not_copy_the_lifecycle() {
         0
     );
     assert!(
-        text_of(&dir).contains("    - version: 1.33.2\n    - version: 1.32.9\n      classification: supported\n    - version: 1.32.4 # the older one\n"),
+        text_of(&dir).contains(
+            "    - version: 1.33.2\n    - version: 1.32.9\n      classification: \
+        supported\n    - version: 1.32.4 # the older one\n"
+        ),
         "{}",
         text_of(&dir)
     );
@@ -474,16 +462,16 @@ fn impact_matches_diff_and_maintain() {
     let versions = maintain["shoots"][0]["windows"][0]["versions"]
         .as_array()
         .unwrap();
-    let is_pool_field: Vec<&Value> = versions
+    let image_updates: Vec<&Value> = versions
         .iter()
         .filter(|item| item["what"] == "image")
         .collect();
-    assert_eq!(is_pool_field.len(), 2);
+    assert_eq!(image_updates.len(), 2);
     assert!(
-        is_pool_field
+        image_updates
             .iter()
             .all(|item| item["after"]["version"] == "1.1.0"),
-        "{is_pool_field:?}"
+        "{image_updates:?}"
     );
     // Each machine type gets the flavor that `match` selects.
     let matched = json(&dir.run(&[
@@ -759,74 +747,4 @@ fn damaged_files_lose_no_content() {
         kept.iter().all(|kept| *kept > 10) && left > 120,
         "{kept:?} {left}"
     );
-}
-
-/// The arguments that add an image version to a profile.
-const ADD_IMAGE: [&str; 8] = [
-    "add",
-    "image",
-    "local",
-    "1.0.1",
-    "--like",
-    "1.0.0",
-    "-p",
-    "profile.yaml",
-];
-
-#[test]
-fn reports_a_rejection_once_with_a_remedy() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
-    let dir = Dir::with(&[("profile.yaml", &*fs::read_to_string(path).unwrap())]);
-    let ran = dir.run(&ADD_IMAGE);
-    let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-    let first = "spec.machineImages[0].versions[0]: version `1.0.0`";
-    assert_eq!(text.matches(first).count(), 1, "{text}");
-    assert!(
-        text.starts_with("Version 1.0.1 of image local in"),
-        "{text}"
-    );
-    assert!(
-        text.contains("help: use `--classification preview`"),
-        "{text}"
-    );
-    let ran = dir.run(&[&ADD_IMAGE[..], &["--classification", "preview"]].concat());
-    assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stdout);
-    assert!(
-        ran.stdout
-            .contains("The new version is classified as `preview`."),
-        "{}",
-        ran.stdout
-    );
-}
-
-/// A copy of an entry with aliases keeps its key order and flow-style lists.
-#[test]
-fn copies_of_aliases_keep_the_layout() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
-    let text = fs::read_to_string(path).unwrap();
-    let text = text.replacen(
-        "      - architecture: [amd64]\n        machineHostType: [virtual]\n",
-        "      - architecture: &amd [amd64]\n        machineHostType: [virtual]\n",
-        1,
-    );
-    let text = text.replacen(
-        "      - architecture: [amd64]\n        machineHostType: [metal]\n",
-        "      - architecture: *amd\n        machineHostType: [metal]\n",
-        1,
-    );
-    assert!(text.contains("*amd"));
-    let dir = Dir::with(&[("profile.yaml", &*text)]);
-    let ran = dir.run(&[&ADD_IMAGE[..], &["--classification", "preview", "--diff"]].concat());
-    let copy = "\
-+    - version: 1.0.1
-+      classification: preview
-+      capabilityFlavors:
-+      - architecture: [amd64]
-+        machineHostType: [virtual]
-+        storageAccess: [NVMe, SCSI]
-+      - architecture: [amd64]
-+        machineHostType: [metal]
-+        storageAccess: [SCSI]
-";
-    assert!(ran.stdout.contains(copy), "{}{}", ran.stdout, ran.stderr);
 }

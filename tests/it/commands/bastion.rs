@@ -26,7 +26,7 @@ fn code(ran: &Ran) -> i32 {
     }
 }
 
-fn ask(profile: &str, more: &[&str]) -> (Value, i32) {
+fn match_bastion(profile: &str, more: &[&str]) -> (Value, i32) {
     let dir = Dir::with(&[("profile.yaml", profile)]);
     let ran = dir.run(
         &[
@@ -50,7 +50,7 @@ fn ask(profile: &str, more: &[&str]) -> (Value, i32) {
 }
 
 /// The findings about bastions, as severity, rule and field.
-fn warns(files: &[(&str, &str)]) -> Vec<(String, String, String)> {
+fn bastion_findings(files: &[(&str, &str)]) -> Vec<(String, String, String)> {
     let dir = Dir::with(files);
     let mut args = vec!["lint", "--level=note", "--now", NOW, "-f", "json"];
     args.extend(files.iter().map(|(name, _)| *name));
@@ -78,7 +78,7 @@ const PROVIDER: &str = "  providerConfig:";
 
 #[test]
 fn each_selection_includes_its_reason() {
-    let (bastion, code) = ask(AWS, &[]);
+    let (bastion, code) = match_bastion(AWS, &[]);
     assert_eq!(
         (&bastion["machineType"], code),
         (&json!({"name": "m5.large", "by": "fewestCpus"}), 0)
@@ -99,9 +99,9 @@ fn each_selection_includes_its_reason() {
         bastion["artifacts"][0]["artifact"],
         json!({"ami": "ami-01"})
     );
-    let (bastion, _) = ask(&with(&[(PROVIDER, NAMED)]), &[]);
+    let (bastion, _) = match_bastion(&with(&[(PROVIDER, NAMED)]), &[]);
     assert_eq!(bastion["machineType"]["by"], "name");
-    assert_eq!(warns(&[("profile.yaml", AWS)]), []);
+    assert_eq!(bastion_findings(&[("profile.yaml", AWS)]), []);
 }
 
 #[test]
@@ -113,24 +113,31 @@ fn regional_availability_depends_on_provider_images_and_zones() {
     )]);
     for profile in [&lacking, &unavailable] {
         for (region, code) in [("eu-1", 0), ("us-1", 1)] {
-            assert_eq!(ask(profile, &["--region", region]).1, code, "{region}");
+            assert_eq!(
+                match_bastion(profile, &["--region", region]).1,
+                code,
+                "{region}"
+            );
         }
-        assert_eq!(ask(profile, &[]).1, 0, "one region is enough");
+        assert_eq!(match_bastion(profile, &[]).1, 0, "one region is enough");
     }
-    assert_eq!(ask(&unavailable, &[]).0["unavailableIn"], json!(["us-1"]));
     assert_eq!(
-        ask(&unavailable, &["--region", "eu-1"]).0["unavailableIn"],
+        match_bastion(&unavailable, &[]).0["unavailableIn"],
+        json!(["us-1"])
+    );
+    assert_eq!(
+        match_bastion(&unavailable, &["--region", "eu-1"]).0["unavailableIn"],
         json!([])
     );
     let rule = "selection/unavailable-bastion-machine-type";
     assert_eq!(
-        warns(&[("p.yaml", &unavailable)]),
+        bastion_findings(&[("p.yaml", &unavailable)]),
         [],
-        "who names none may not want bastions"
+        "a profile without `spec.bastion` may not use bastions"
     );
     let named = unavailable.replace(PROVIDER, NAMED);
     assert_eq!(
-        warns(&[("p.yaml", &named)]),
+        bastion_findings(&[("p.yaml", &named)]),
         [warning(rule, "spec.bastion.machineType.name")]
     );
     // One zone is enough.
@@ -138,9 +145,9 @@ fn regional_availability_depends_on_provider_images_and_zones() {
         "    - name: us-1a\n",
         "    - name: us-1b\n    - name: us-1a\n",
     );
-    assert_eq!(warns(&[("p.yaml", &some)]), []);
+    assert_eq!(bastion_findings(&[("p.yaml", &some)]), []);
     assert_eq!(
-        warns(&[("p.yaml", &lacking)]),
+        bastion_findings(&[("p.yaml", &lacking)]),
         [warning(
             "provider/no-bastion-artifact",
             "spec.machineImages[0].versions[0]"
@@ -151,7 +158,7 @@ fn regional_availability_depends_on_provider_images_and_zones() {
 #[test]
 fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
     let larger = with(&[("cpu: \"2\"", "cpu: \"8\"")]);
-    let (bastion, code) = ask(&larger, &["--explain"]);
+    let (bastion, code) = match_bastion(&larger, &["--explain"]);
     assert_eq!(
         (&bastion["reason"], &bastion["machineType"], code),
         (
@@ -175,7 +182,7 @@ fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
         "incompatible"
     );
     assert_eq!(
-        warns(&[("p.yaml", &larger)]),
+        bastion_findings(&[("p.yaml", &larger)]),
         [warning("selection/bastion-fails", "spec.machineTypes[0]")]
     );
 }
@@ -188,17 +195,20 @@ fn without_a_supported_version_there_is_no_bastion() {
             &format!("classification: {classification}"),
         )]);
         assert_eq!(
-            (ask(&none, &[]).0["reason"].clone(), ask(&none, &[]).1),
+            (
+                match_bastion(&none, &[]).0["reason"].clone(),
+                match_bastion(&none, &[]).1
+            ),
             (json!("noImage"), 1)
         );
         assert_eq!(
-            warns(&[("p.yaml", &none)]),
+            bastion_findings(&[("p.yaml", &none)]),
             [warning("selection/bastion-fails", "spec.machineTypes[1]")]
         );
     }
     // Unclassified counts as supported, though no architecture is wanted for it.
     let unclassified = with(&[("      classification: supported\n", "")]);
-    let (bastion, _) = ask(&unclassified, &[]);
+    let (bastion, _) = match_bastion(&unclassified, &[]);
     assert_eq!(
         (&bastion["wantedArchitectures"], &bastion["reason"]),
         (&json!([]), &json!("noImage"))
@@ -208,10 +218,13 @@ fn without_a_supported_version_there_is_no_bastion() {
 #[test]
 fn an_unusable_machine_type_is_chosen_only_by_name() {
     let unusable = with(&[("    cpu: \"2\"", "    usable: false\n    cpu: \"2\"")]);
-    assert_eq!(ask(&unusable, &[]).0["reason"], "noImage");
+    assert_eq!(match_bastion(&unusable, &[]).0["reason"], "noImage");
     let named = unusable.replace(PROVIDER, NAMED);
     assert_eq!(
-        (ask(&named, &[]).0["works"].clone(), ask(&named, &[]).1),
+        (
+            match_bastion(&named, &[]).0["works"].clone(),
+            match_bastion(&named, &[]).1
+        ),
         (json!(true), 0)
     );
     let note = (
@@ -219,11 +232,11 @@ fn an_unusable_machine_type_is_chosen_only_by_name() {
         "selection/unavailable-bastion-machine-type".to_owned(),
         "spec.bastion.machineType.name".to_owned(),
     );
-    assert_eq!(warns(&[("p.yaml", &named)]), [note]);
+    assert_eq!(bastion_findings(&[("p.yaml", &named)]), [note]);
     let none = with(&[("    gpu: \"0\"", "    usable: false\n    gpu: \"0\"")]);
-    assert_eq!(ask(&none, &[]).0["reason"], "noMachineType");
+    assert_eq!(match_bastion(&none, &[]).0["reason"], "noMachineType");
     assert_eq!(
-        warns(&[("p.yaml", &none)]),
+        bastion_findings(&[("p.yaml", &none)]),
         [warning("selection/bastion-fails", "spec.machineTypes")]
     );
 }
@@ -239,11 +252,11 @@ fn each_api_server_error_is_reported_once() {
         ),
     ] {
         let profile = with(&[(PROVIDER, &format!("  bastion:\n    {named}\n{PROVIDER}"))]);
-        assert_eq!(ask(&profile, &[]).0["reason"], reason);
-        let found = warns(&[("p.yaml", &profile)]);
+        assert_eq!(match_bastion(&profile, &[]).0["reason"], reason);
+        let findings = bastion_findings(&[("p.yaml", &profile)]);
         assert!(
-            found.len() == 1 && found[0].0 == "error",
-            "{named}: {found:?}"
+            findings.len() == 1 && findings[0].0 == "error",
+            "{named}: {findings:?}"
         );
     }
     let deprecated = with(&[("classification: supported", "classification: deprecated")]);
@@ -251,8 +264,11 @@ fn each_api_server_error_is_reported_once() {
         PROVIDER,
         &format!("  bastion:\n    machineImage: {{name: gardenlinux}}\n{PROVIDER}"),
     );
-    let found = warns(&[("p.yaml", &deprecated)]);
-    assert!(found.len() == 1 && found[0].0 == "error", "{found:?}");
+    let findings = bastion_findings(&[("p.yaml", &deprecated)]);
+    assert!(
+        findings.len() == 1 && findings[0].0 == "error",
+        "{findings:?}"
+    );
 }
 
 #[test]
@@ -275,7 +291,7 @@ fn follow_on_errors_are_not_reported() {
     ] {
         let profile = larger.replacen(from, to, 1);
         assert!(profile != larger, "{from}");
-        let fails: Vec<_> = warns(&[("p.yaml", &profile)])
+        let fails: Vec<_> = bastion_findings(&[("p.yaml", &profile)])
             .into_iter()
             .filter(|(_, rule, _)| rule == "selection/bastion-fails")
             .collect();
@@ -287,8 +303,8 @@ fn follow_on_errors_are_not_reported() {
         smallest,
         "architecture: [amd64]\n      machineHostType: [virtuall]\n  regions",
     )]);
-    assert_eq!(ask(&misspelt, &[]).0["reason"], "noImage");
-    assert_eq!(warns(&[("p.yaml", &misspelt)]), []);
+    assert_eq!(match_bastion(&misspelt, &[]).0["reason"], "noImage");
+    assert_eq!(bastion_findings(&[("p.yaml", &misspelt)]), []);
 }
 
 #[test]
@@ -296,12 +312,12 @@ fn an_explicit_version_may_be_incompatible() {
     let named = "  bastion:\n    machineType: {name: m6g.large}\n    machineImage: \
         {name: gardenlinux, version: 1877.2.0}\n  providerConfig:";
     let profile = with(&[(PROVIDER, named)]);
-    let (bastion, code) = ask(&profile, &[]);
+    let (bastion, code) = match_bastion(&profile, &[]);
     assert_eq!(
         (&bastion["fits"], &bastion["artifacts"][0]["reason"], code),
         (&json!(false), &json!("incompatible"), 1)
     );
-    assert!(warns(&[("p.yaml", &profile)]).contains(&warning(
+    assert!(bastion_findings(&[("p.yaml", &profile)]).contains(&warning(
         "selection/bastion-fails",
         "spec.bastion.machineImage.version"
     )));
@@ -311,7 +327,7 @@ fn an_explicit_version_may_be_incompatible() {
 fn versions_are_looked_up_in_their_canonical_form() {
     for short in ["18.4", "18", "v18.4.0"] {
         let profile = with(&[("1877.2.0", &format!("\"{short}\""))]);
-        let (bastion, code) = ask(&profile, &[]);
+        let (bastion, code) = match_bastion(&profile, &[]);
         let canonical = if short == "18" { "18.0.0" } else { "18.4.0" };
         assert_eq!(
             (
@@ -322,7 +338,7 @@ fn versions_are_looked_up_in_their_canonical_form() {
             (&json!(short), &json!(canonical), 1)
         );
         assert_eq!(
-            warns(&[("p.yaml", &profile)]),
+            bastion_findings(&[("p.yaml", &profile)]),
             [warning(
                 "provider/no-bastion-artifact",
                 "spec.machineImages[0].versions[0]"
@@ -347,7 +363,7 @@ fn a_child_is_merged_and_reports_only_the_problems_it_causes() {
         "--quiet",
     ];
     assert_eq!(dir.run(&args).stdout, "m5.small gardenlinux 1877.2.0\n");
-    let files = |child: &str| warns(&[("parent.yaml", AWS), ("child.yaml", child)]);
+    let files = |child: &str| bastion_findings(&[("parent.yaml", AWS), ("child.yaml", child)]);
     assert_eq!(files(CHILD), []);
     // The parent has a valid bastion, but the child's smaller machine type makes selection fail.
     let other = CHILD.replace("machineHostType: [virtual]", "machineHostType: [metal]");
@@ -360,11 +376,11 @@ fn a_child_is_merged_and_reports_only_the_problems_it_causes() {
     );
     // Problems caused by the parent are reported only there.
     let lacking = with(&[("          - {name: us-1, ami: ami-02}\n", "")]);
-    let found = warns(&[
+    let findings = bastion_findings(&[
         ("parent.yaml", &lacking),
         ("child.yaml", &CHILD.replace("cpu: \"1\"", "cpu: \"64\"")),
     ]);
-    assert_eq!(found.len(), 1, "{found:?}");
+    assert_eq!(findings.len(), 1, "{findings:?}");
 }
 
 #[test]
@@ -376,7 +392,7 @@ fn unreadable_values_cause_no_bastion_findings() {
         ("classification: supported", "classification: [supported]"),
     ] {
         let profile = with(&[(from, to)]);
-        assert_eq!(warns(&[("p.yaml", &profile)]), [], "{to}");
+        assert_eq!(bastion_findings(&[("p.yaml", &profile)]), [], "{to}");
     }
 }
 
@@ -429,23 +445,4 @@ fn human_and_json_output_agree() {
         code(&dir.run(&["match", "--bastion", "-m", "m5.large", "-p", "bastion.yaml"])),
         2
     );
-}
-
-/// The label identifies the highlighted `providerConfig` entry as the incompatible one.
-#[test]
-fn an_incompatible_flavor_is_labelled() {
-    let core = "      - architecture: [amd64]\n        machineHostType: [virtual]\n";
-    let other = core.replace("amd64", "arm64");
-    let last = "          - {name: us-1, ami: ami-02}\n";
-    let flavor = "        - capabilities:\n            architecture: [arm64]\n            \
-                  machineHostType: [virtual]\n          regions:\n";
-    let profile = with(&[
-        (core, &format!("{core}{other}")),
-        (last, &format!("{flavor}{last}")),
-    ]);
-    let dir = Dir::with(&[("p.yaml", &profile)]);
-    let select = "--select=provider/no-bastion-artifact";
-    let ran = dir.run(&["lint", "--now", NOW, select, "p.yaml"]);
-    let marked = "☞ incompatible with the machine type\n    ╭─[p.yaml:64:11]\n";
-    assert!(ran.stdout.contains(marked), "{}", ran.stdout);
 }

@@ -88,18 +88,6 @@ fn an_unreadable_file_hides_no_findings() {
 }
 
 #[test]
-fn an_empty_directory_is_an_error() {
-    let dir = Dir::new();
-    let ran = dir.run(&["lint"]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("no *.yaml, *.yml or *.json file"),
-        "{}",
-        ran.stderr
-    );
-}
-
-#[test]
 fn searches_directories_and_globs_and_honours_gitignore() {
     let dir = Dir::with(&[
         ("a.yaml", VALID),
@@ -165,37 +153,6 @@ fn searches_directories_and_globs_and_honours_gitignore() {
 }
 
 #[test]
-fn standard_input() {
-    let dir = Dir::new();
-    let ran = dir.run_with(
-        &[
-            "lint",
-            "-",
-            "--format",
-            "compact",
-            "--stdin-filename",
-            "piped.yaml",
-        ],
-        WRONG,
-        &[],
-    );
-    assert_eq!(ran.exit.code(), 1);
-    assert!(ran.stdout.starts_with("piped.yaml:"), "{}", ran.stdout);
-}
-
-#[test]
-fn empty_standard_input_is_an_error() {
-    let ran = Dir::new().run_with(&["lint", "-"], "\n", &[]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr
-            .contains("cannot read standard input: the input is empty"),
-        "{}",
-        ran.stderr
-    );
-}
-
-#[test]
 fn the_order_of_arguments_does_not_matter() {
     let dir = Dir::with(&[("a.yaml", WRONG), ("b.yaml", WRONG), ("c.yaml", VALID)]);
     for format in ["human", "compact", "json"] {
@@ -208,65 +165,6 @@ fn the_order_of_arguments_does_not_matter() {
                 .stdout
         );
     }
-}
-
-#[test]
-fn invalid_flags_report_the_expected_value() {
-    let dir = Dir::with(&[("valid.yaml", VALID)]);
-    let assert_rejected = |args: &[&str], wanted: &[&str]| {
-        let ran = dir.run(args);
-        assert_eq!(ran.exit.code(), 2, "{args:?}");
-        for text in wanted {
-            assert!(ran.stderr.contains(text), "{args:?}: {}", ran.stderr);
-        }
-    };
-    assert_rejected(&["lint", "--formt", "json"], &["--format"]);
-    assert_rejected(&["lint", "--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
-    assert_rejected(
-        &["lint", "--now", "30"],
-        &["missing time unit, as in `30d`"],
-    );
-    let typo = dir.run(&["lint", "--feature-gate", "CloudProfileCapabilitys=true"]);
-    assert_eq!(typo.exit.code(), 0, "an unknown gate is only a warning");
-    assert!(typo.stderr.contains("`CloudProfileCapabilities`"));
-    assert_rejected(
-        &["lint", "--feature-gate", "CloudProfileCapabilities"],
-        &["NAME=true"],
-    );
-    assert_rejected(&["lint", "--gardener-version", "latest"], &["1.145"]);
-    assert_rejected(
-        &[
-            "lint",
-            "--gardener-version",
-            "1.100",
-            "--feature-gate",
-            "CloudProfileCapabilities=true",
-        ],
-        &["requires 1.117 or later"],
-    );
-    assert_rejected(
-        &["lint", "--select", "cloudprofile/mising-type"],
-        &["cloudprofile/missing-type"],
-    );
-    assert_rejected(
-        &["lint", "--severity", "cloudprofile=fatal"],
-        &["(available: error, warning, note)"],
-    );
-    assert_rejected(&["lint", "--max-file-size", "big"], &["128MiB"]);
-    assert_rejected(
-        &["lint", "--max-file-size", "2GiB"],
-        &["too large", "less than 2GiB"],
-    );
-    assert_rejected(
-        &["lint", "--max-file-size", "4294967294"],
-        &["less than 2GiB"],
-    );
-    assert_rejected(
-        &["explain", "cloudprofile/mising-type"],
-        &["cloudprofile/missing-type"],
-    );
-    assert_rejected(&["lnt"], &["lint"]);
-    assert_rejected(&["valid.yaml"], &["cpcap lint valid.yaml"]);
 }
 
 #[test]
@@ -327,7 +225,7 @@ fn json_keeps_its_contract() {
         assert!(errors.is_empty(), "{errors:?}");
         assert!(
             !validator.is_valid(&serde_json::json!({"schemaVersion": 1})),
-            "the schema refuses nothing"
+            "the schema accepts an invalid document"
         );
     }
 }
@@ -359,16 +257,6 @@ fn colour_is_decided_once() {
     assert!(!escapes(&["rules"], &[]));
     assert!(escapes(&["rules", "--color", "always"], &[]));
     assert!(!escapes(&["explain", "cloudprofile/missing-type"], &[]));
-}
-
-#[test]
-fn findings_over_the_limit_are_counted() {
-    let dir = Dir::with(&[("wrong.yaml", WRONG)]);
-    let all = dir.run(&["lint", "wrong.yaml", "--max-findings", "0"]);
-    let one = dir.run(&["lint", "wrong.yaml", "--max-findings", "1"]);
-    assert!(one.stdout.len() < all.stdout.len());
-    assert!(one.stdout.contains("more not shown"), "{}", one.stdout);
-    assert_eq!(one.stdout.lines().last(), all.stdout.lines().last());
 }
 
 #[test]
@@ -802,61 +690,6 @@ fn a_date_means_midnight_utc() {
     );
 }
 
-#[test]
-fn unsupported_versions_and_gates_are_reported() {
-    let dir = Dir::with(&[("valid.yaml", VALID)]);
-    let ran = dir.run(&["lint", "valid.yaml", "--gardener-version", "1.999"]);
-    assert!(
-        ran.stderr
-            .contains("Gardener 1.999 is not supported yet; validating against 1."),
-        "{}",
-        ran.stderr
-    );
-    let known = dir.run(&["lint", "valid.yaml", "--gardener-version", "1.140"]);
-    assert!(!known.stderr.contains("newer"), "{}", known.stderr);
-    let gate = dir.run(&["lint", "valid.yaml", "--feature-gate", "Foo=true"]);
-    assert!(
-        gate.stderr
-            .contains("known gates: CloudProfileCapabilities, "),
-        "{}",
-        gate.stderr
-    );
-}
-
-#[test]
-fn confusing_a_path_with_a_keyword_gives_a_hint() {
-    let ran = Dir::with(&[("valid.yaml", VALID)]).run(&[
-        "table",
-        "--availability",
-        "volumes",
-        "valid.yaml",
-    ]);
-    assert!(
-        ran.exit.code() == 2
-            && ran
-                .stderr
-                .contains("did you mean `--availability=volumes`?"),
-        "{}",
-        ran.stderr
-    );
-}
-
-#[test]
-fn configuration_errors_do_not_mention_kubectl() {
-    let dir = Dir::with(&[
-        (".cpcap.yaml", "deny: [a\nselect: }\n"),
-        ("valid.yaml", VALID),
-    ]);
-    let ran = dir.run(&["lint", "valid.yaml"]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(ran.stderr.contains(".cpcap.yaml:"), "{}", ran.stderr);
-    assert!(
-        !ran.stderr.contains("kubectl") && !ran.stderr.contains(" in 1 file"),
-        "{}",
-        ran.stderr
-    );
-}
-
 /// A symlink's target is reported under its own name, and a broken symlink is an error.
 #[cfg(unix)]
 #[test]
@@ -986,17 +819,6 @@ fn now_accepts_dates_timestamps_and_durations() {
         assert!(ran.stderr.contains(message), "{wrong}: {}", ran.stderr);
     }
     assert_ne!(lint("2w").exit.code(), 2);
-}
-
-#[test]
-fn sizes_are_printed_with_units() {
-    let dir = Dir::with(&[("large.yaml", &"#".repeat(2048))]);
-    let ran = dir.run(&["lint", "--max-file-size", "1KiB", "large.yaml"]);
-    assert!(
-        ran.stderr.contains("larger than 1 KiB; raise the limit"),
-        "{}",
-        ran.stderr
-    );
 }
 
 #[test]

@@ -62,7 +62,7 @@ fn manual_pages() {
 }
 
 /// The candidates for the last word of a line.
-fn offered(dir: &Dir, line: &[&str], env: &[(&str, &str)]) -> Vec<String> {
+fn complete(dir: &Dir, line: &[&str], env: &[(&str, &str)]) -> Vec<String> {
     let args: Vec<&str> = ["--", "cpcap"]
         .into_iter()
         .chain(line.iter().copied())
@@ -81,11 +81,11 @@ fn completes_shoots_and_landscapes() {
     let config = "landscapes:\n- {name: live, sources: [{path: live}]}\n- {name: canary, sources: [{path: canary}]}\n";
     let dir = Dir::with(&[("live/fleet.yaml", fleet), (".cpcap.yaml", config)]);
     assert_eq!(
-        offered(&dir, &["resolve", "--shoot", "garden-s"], &[]),
+        complete(&dir, &["resolve", "--shoot", "garden-s"], &[]),
         ["garden-shop/api", "garden-shop/web"]
     );
     assert_eq!(
-        offered(
+        complete(
             &dir,
             &["maintain", "live/fleet.yaml", "--shoot", "garden-l"],
             &[]
@@ -93,7 +93,7 @@ fn completes_shoots_and_landscapes() {
         ["garden-lab/idle", "garden-lab/web"]
     );
     assert_eq!(
-        offered(&dir, &["check", "--landscape", ""], &[]),
+        complete(&dir, &["check", "--landscape", ""], &[]),
         ["canary", "live"]
     );
 }
@@ -108,20 +108,20 @@ fn completes_names_from_the_profile() {
     ]);
     let here = Dir::with(&[("profile.yaml", PROFILE)]);
     assert_eq!(
-        offered(&here, &["match", "--machine-type", ""], &[]),
+        complete(&here, &["match", "--machine-type", ""], &[]),
         ["general-medium", "metal-medium", "arm-medium"]
     );
     assert_eq!(
-        offered(&here, &["match", "-m", "me"], &[]),
+        complete(&here, &["match", "-m", "me"], &[]),
         ["metal-medium"]
     );
-    assert_eq!(offered(&here, &["table", "--image", ""], &[]), ["local"]);
+    assert_eq!(complete(&here, &["table", "--image", ""], &[]), ["local"]);
     assert_eq!(
-        offered(&here, &["match", "--image", "local", "--version", ""], &[]),
+        complete(&here, &["match", "--image", "local", "--version", ""], &[]),
         ["1.0.0"]
     );
     assert_eq!(
-        offered(
+        complete(
             &here,
             &["table", "--machine-type", "general-medium,me"],
             &[]
@@ -129,7 +129,7 @@ fn completes_names_from_the_profile() {
         ["general-medium,metal-medium"]
     );
     assert_eq!(
-        offered(
+        complete(
             &dir,
             &[
                 "match",
@@ -143,7 +143,7 @@ fn completes_names_from_the_profile() {
         ["special-medium"]
     );
     assert_eq!(
-        offered(
+        complete(
             &dir,
             &["match", "--machine-type", "s"],
             &[("CPCAP_PROFILE", "far/other.yaml")]
@@ -152,62 +152,62 @@ fn completes_names_from_the_profile() {
     );
     // An unparsable document yields no candidates and no errors.
     here.write("profile.yaml", "a: b: c");
-    assert_eq!(offered(&here, &["match", "-m", ""], &[]), [""; 0]);
+    assert_eq!(complete(&here, &["match", "-m", ""], &[]), [""; 0]);
 }
 
 #[test]
 fn completes_rule_and_setting_names() {
     let dir = Dir::new();
     assert_eq!(
-        offered(&dir, &["lint", "--select", "suppression/un"], &[]),
+        complete(&dir, &["lint", "--select", "suppression/un"], &[]),
         ["suppression/unused"]
     );
     assert_eq!(
-        offered(&dir, &["lint", "--ignore", "yaml,desi"], &[])[0],
+        complete(&dir, &["lint", "--ignore", "yaml,desi"], &[])[0],
         "yaml,design"
     );
     assert_eq!(
-        offered(&dir, &["explain", "suppression/mi"], &[]),
+        complete(&dir, &["explain", "suppression/mi"], &[]),
         ["suppression/missing-reason"]
     );
     assert_eq!(
-        offered(&dir, &["lint", "--gardener-version", "1.14"], &[]).len(),
+        complete(&dir, &["lint", "--gardener-version", "1.14"], &[]).len(),
         10
     );
     assert_eq!(
-        offered(&dir, &["lint", "--feature-gate", "In"], &[]),
+        complete(&dir, &["lint", "--feature-gate", "In"], &[]),
         ["InPlaceNodeUpdates=true", "InPlaceNodeUpdates=false"]
     );
-    assert_eq!(offered(&dir, &["lint", "--format", "s"], &[]), ["sarif"]);
-    assert_eq!(offered(&dir, &["compl"], &[]), ["completions"]);
-    assert_eq!(offered(&dir, &["man", "comp"], &[]), ["completions"]);
+    assert_eq!(complete(&dir, &["lint", "--format", "s"], &[]), ["sarif"]);
+    assert_eq!(complete(&dir, &["compl"], &[]), ["completions"]);
+    assert_eq!(complete(&dir, &["man", "comp"], &[]), ["completions"]);
     assert_eq!(
-        offered(&dir, &["lint", "--severity", "suppression/un"], &[]),
+        complete(&dir, &["lint", "--severity", "suppression/un"], &[]),
         ["suppression/unused="]
     );
     let levels = ["error", "warning", "note"].map(|level| format!("size=note,yaml={level}"));
     assert_eq!(
-        offered(&dir, &["lint", "--severity", "size=note,yaml="], &[]),
+        complete(&dir, &["lint", "--severity", "size=note,yaml="], &[]),
         levels
     );
     assert_eq!(
-        offered(&dir, &["config", "--severity=yaml=n"], &[]),
+        complete(&dir, &["config", "--severity=yaml=n"], &[]),
         ["--severity=yaml=note"]
     );
     assert_eq!(
-        offered(&dir, &["lint", "--provider-rules", "o"], &[]),
+        complete(&dir, &["lint", "--provider-rules", "o"], &[]),
         ["off", "openstack"]
     );
     assert_eq!(
-        offered(&dir, &["table", "--classification", "supported,pre"], &[]),
+        complete(&dir, &["table", "--classification", "supported,pre"], &[]),
         ["supported,preview"]
     );
     assert_eq!(
-        offered(&dir, &["diff", "--deny-impact", "an"], &[]),
+        complete(&dir, &["diff", "--deny-impact", "an"], &[]),
         ["any"]
     );
     assert_eq!(
-        offered(&dir, &["config", "--format", ""], &[]),
+        complete(&dir, &["config", "--format", ""], &[]),
         ["yaml", "json"]
     );
 }
@@ -217,7 +217,7 @@ fn completes_rule_and_setting_names() {
 fn revisions_of_the_repository_are_offered() {
     let dir = Dir::with(&[("a.yaml", "")]);
     assert!(
-        offered(&dir, &["diff", "--git", ""], &[]).is_empty(),
+        complete(&dir, &["diff", "--git", ""], &[]).is_empty(),
         "no repository"
     );
     let git = |args: &[&str]| {
@@ -242,15 +242,15 @@ fn revisions_of_the_repository_are_offered() {
         git(args);
     }
     assert_eq!(
-        offered(&dir, &["diff", "--git", ""], &[]),
+        complete(&dir, &["diff", "--git", ""], &[]),
         ["main", "topic", "v1"]
     );
     assert_eq!(
-        offered(&dir, &["diff", "--git", "main...t"], &[]),
+        complete(&dir, &["diff", "--git", "main...t"], &[]),
         ["main...topic"]
     );
     assert_eq!(
-        offered(&dir, &["diff", "--git", "v1..m"], &[]),
+        complete(&dir, &["diff", "--git", "v1..m"], &[]),
         ["v1..main"]
     );
 }
@@ -259,14 +259,14 @@ fn revisions_of_the_repository_are_offered() {
 fn completes_files_after_a_format() {
     let dir = Dir::with(&[("findings.sarif", ""), ("other.txt", "")]);
     assert_eq!(
-        offered(&dir, &["lint", "--format", "sarif=f"], &[]),
+        complete(&dir, &["lint", "--format", "sarif=f"], &[]),
         ["sarif=findings.sarif"]
     );
     assert_eq!(
-        offered(&dir, &["lint", "--format=sarif=f"], &[]),
+        complete(&dir, &["lint", "--format=sarif=f"], &[]),
         ["--format=sarif=findings.sarif"]
     );
-    assert!(offered(&dir, &["lint", "--baseline", ""], &[]).contains(&"other.txt".to_owned()));
+    assert!(complete(&dir, &["lint", "--baseline", ""], &[]).contains(&"other.txt".to_owned()));
 }
 
 /// Every flag of every command, from the definition of the arguments.
@@ -296,7 +296,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
         let help = dir.run(&[&command, "--help"]).stdout;
         let short = dir.run(&[&command, "-h"]).stdout;
         let page = dir.run(&["man", &command]).stdout.replace("\\-", "-");
-        let available = offered(&dir, &[&command, "--"], &[]);
+        let available = complete(&dir, &[&command, "--"], &[]);
         // The help shows all known names, and no others.
         let word = |line: &str| {
             line.split_whitespace()
@@ -343,7 +343,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
 /// Every value listed in the help is also a completion candidate.
 #[test]
 fn completes_every_schema_name() {
-    let available = offered(&Dir::new(), &["schema", ""], &[]);
+    let available = complete(&Dir::new(), &["schema", ""], &[]);
     let known = cpcap::output::schemas::names()
         .into_iter()
         .map(|(name, _)| name)
@@ -460,21 +460,21 @@ fn fish_completes() {
 #[test]
 fn omits_entries_that_are_already_listed() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
-    let all = offered(&dir, &["lint", "--select", "lifecycle,"], &[]);
+    let all = complete(&dir, &["lint", "--select", "lifecycle,"], &[]);
     assert!(
         all.contains(&"lifecycle,yaml".to_owned())
             && !all.contains(&"lifecycle,lifecycle".to_owned()),
         "{all:?}"
     );
     assert_eq!(
-        offered(&dir, &["lint", "--select=yaml,size,siz"], &[])
+        complete(&dir, &["lint", "--select=yaml,size,siz"], &[])
             .iter()
             .filter(|name| name.ends_with(",size"))
             .count(),
         0
     );
     assert_eq!(
-        offered(&dir, &["table", "--machine-type", "metal-medium,"], &[]),
+        complete(&dir, &["table", "--machine-type", "metal-medium,"], &[]),
         ["metal-medium,general-medium", "metal-medium,arm-medium"]
     );
 }
@@ -506,20 +506,17 @@ fn completes_versions_of_the_selected_image() {
         ),
         (&["match", "-p", "landscape", "-m", ""], &["small"]),
     ] {
-        assert_eq!(offered(&dir, line, &[]), wanted, "{line:?}");
+        assert_eq!(complete(&dir, line, &[]), wanted, "{line:?}");
     }
 }
 
 #[test]
 fn every_completion_of_explain_has_an_explanation() {
     let dir = Dir::new();
-    let artifacts = offered(&dir, &["explain", ""], &[]);
-    assert!(
-        artifacts.iter().any(|catalog| catalog == "lifecycle"),
-        "{artifacts:?}"
-    );
-    for catalog in artifacts.iter().filter(|catalog| !catalog.starts_with('-')) {
-        assert_eq!(dir.run(&["explain", catalog]).exit.code(), 0, "{catalog}");
+    let names = complete(&dir, &["explain", ""], &[]);
+    assert!(names.iter().any(|name| name == "lifecycle"), "{names:?}");
+    for name in names.iter().filter(|name| !name.starts_with('-')) {
+        assert_eq!(dir.run(&["explain", name]).exit.code(), 0, "{name}");
     }
 }
 

@@ -259,7 +259,7 @@ fn the_configuration_file_selects_the_provider_rules() {
 fn invalid_settings_are_shown_with_an_excerpt() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let mut shown = String::new();
-    for wrong in [
+    for invalid in [
         "selct: [lifecycle]\n",
         "ignore: [lifecycle, capability/empty-value-lists]\ndeny: warn\n",
         "feature_gates: {}\nseverity: {design: fatal, desing: note}\n",
@@ -275,17 +275,17 @@ fn invalid_settings_are_shown_with_an_excerpt() {
         "a: b: c\n",
         "deny: note\n---\ndeny: error\n",
     ] {
-        dir.write(".cpcap.yaml", wrong);
+        dir.write(".cpcap.yaml", invalid);
         let ran = dir.run(&["lint", "valid.yaml"]);
         assert_eq!(
             (ran.exit.code(), ran.stdout.as_str()),
             (2, ""),
-            "{wrong}\n{}",
+            "{invalid}\n{}",
             ran.stderr
         );
         assert!(
             ran.stderr.contains("[.cpcap.yaml:"),
-            "{wrong}: no excerpt\n{}",
+            "{invalid}: no excerpt\n{}",
             ran.stderr
         );
         shown.push_str(&ran.stderr);
@@ -456,14 +456,14 @@ fn init_writes_a_complete_template() {
 fn the_schema_describes_the_file() {
     assert_schema(ALL, true);
     assert_schema("select: lifecycle\n", true);
-    for wrong in [
+    for invalid in [
         "selct: all\n",
         "select: nothing\n",
         "deny: fatal\n",
         "overrides: [{ignore: design}]\n",
         "severity: {desing: note}\n",
     ] {
-        assert_schema(wrong, false);
+        assert_schema(invalid, false);
     }
 }
 

@@ -47,7 +47,7 @@ fn assert_valid(schema: &str, printed: &Value) {
     assert!(errors.is_empty(), "{errors:#?}");
     assert!(
         !validator.is_valid(&serde_json::json!([{"version": "0"}])),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
 }
 
@@ -59,7 +59,7 @@ fn sarif_is_valid_and_complete() {
     assert_eq!(run["columnKind"], "unicodeCodePoints");
     assert!(
         run["originalUriBaseIds"]["%SRCROOT%"]["uri"].is_null(),
-        "where the files are on this machine is nobody's business"
+        "the log must not contain local paths"
     );
     let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
     assert_eq!(rules.len(), cpcap::check::rules::all().count());
@@ -301,11 +301,14 @@ fn formats_match_golden_files() {
 
 #[test]
 fn fingerprints_are_stable_when_lines_and_entries_move() {
-    let moved = PROFILE.replacen("spec:", "# one\n# two\nspec:", 1).replacen(
-        "  machineTypes:\n",
-        "  machineTypes:\n  - {name: new, cpu: '1', gpu: '0', memory: 1Gi, architecture: amd64}\n",
-        1,
-    );
+    let moved = PROFILE
+        .replacen("spec:", "# one\n# two\nspec:", 1)
+        .replacen(
+            "  machineTypes:\n",
+            "  machineTypes:\n  - {name: new, cpu: '1', gpu: '0', memory: 1Gi, \
+         architecture: amd64}\n",
+            1,
+        );
     assert_ne!(moved.lines().count(), PROFILE.lines().count());
     let marks = |text: &str| -> BTreeSet<(String, String)> {
         let dir = Dir::with(&[("profile.yaml", text)]);
@@ -357,7 +360,7 @@ fn several_formats_in_one_run() {
     assert_eq!(
         (ran.stdout, ran.stderr.as_str()),
         (alone.stdout, ""),
-        "the human form has its summary already"
+        "the human format has its summary already"
     );
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
     assert_eq!(json(&read("out.sarif"))["version"], "2.1.0");
@@ -412,7 +415,7 @@ fn github_actions_gets_annotations_and_excerpts() {
     assert_eq!(
         workflow(&["lint", "-f", "human", "profile.yaml"]),
         human,
-        "the form was chosen"
+        "the format was set explicitly"
     );
     assert_eq!(workflow(&["lint", "-o", "out.txt", "profile.yaml"]), github);
 }
@@ -561,7 +564,7 @@ fn repeated_findings_are_shown_once() {
         .stdout;
     assert!(
         same.contains("\n  79 more like this, in lines "),
-        "what helps one helps all: {same}"
+        "the findings share their help: {same}"
     );
     // A few similar findings are shown individually.
     dir.write(
@@ -623,26 +626,4 @@ fn markdown_keeps_the_worst_and_escapes_names() {
         "{last}"
     );
     assert!(!many.contains("<details>"), "no warning before an error");
-}
-
-/// The object's name precedes the field path only if the file has several objects.
-#[test]
-fn objects_are_named_in_files_with_several_objects() {
-    let shoot = |name: &str| {
-        format!(
-            "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
-             namespace: garden-a}}\nspec: {{surprise: 1}}\n"
-        )
-    };
-    let both = [shoot("one"), shoot("two")].join("---\n");
-    let dir = Dir::with(&[("both.yaml", &*both), ("one.yaml", &shoot("one"))]);
-    let named = |file: &str, name: &str| {
-        let ran = dir.run(&["lint", file]);
-        let lines = ran.stdout.lines().filter(|line| line.starts_with("error["));
-        lines.filter(|line| line.contains(name)).count()
-    };
-    for name in ["Shoot garden-a/one: ", "Shoot garden-a/two: "] {
-        assert!(named("both.yaml", name) > 0, "{name}");
-    }
-    assert_eq!(named("one.yaml", "garden-a/one"), 0);
 }

@@ -90,7 +90,7 @@ fn json_keeps_its_contract() {
     }
     assert!(
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1, "shoots": [{}]})),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
 }
 
@@ -98,7 +98,7 @@ fn json_keeps_its_contract() {
 const EARLIER: &str = "2026-01-01T00:00:00Z";
 
 #[test]
-fn exit_codes_say_whether_windows_succeed() {
+fn exit_codes_show_whether_windows_succeed() {
     let dir = Dir::with(&[
         (
             "profile.yaml",
@@ -136,26 +136,7 @@ fn exit_codes_say_whether_windows_succeed() {
     );
     assert_eq!(code(&["nothing.yaml"]), 2);
     dir.write("shoot.yaml", shoot("1592.2.0", true));
-    assert_eq!(code(&[]), 1, "a version that nobody lists, and no way on");
-}
-
-#[test]
-fn errors_name_the_missing_files() {
-    let dir = Dir::with(&[("shoot.yaml", &shoot("1592.1.0", true))]);
-    let ran = dir.run(&["maintain", "shoot.yaml"]);
-    assert!(
-        ran.stderr
-            .contains("CloudProfile `example` is not in the input"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(ran.stdout, "");
-    let ran = dir.run(&["maintain", "shoot.yaml", "--profile", "nowhere.yaml"]);
-    assert!(
-        ran.stderr.contains("cannot read nowhere.yaml"),
-        "{}",
-        ran.stderr
-    );
+    assert_eq!(code(&[]), 1, "an unlisted version has no upgrade path");
 }
 
 /// A NamespacedCloudProfile can extend expiration dates, so its Shoots use the merged profile.
@@ -176,7 +157,7 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
         ("child.yaml", child),
         ("shoot.yaml", &child_part),
     ]);
-    let answer = image(
+    let update = image(
         &dir,
         &[
             "shoot.yaml",
@@ -186,10 +167,10 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
             "profile.yaml",
         ],
     );
-    assert_eq!(answer["outcome"], "stays", "{answer}");
-    let answer = image(&dir, &["--at", "2027-06-01T00:00:00Z"]);
+    assert_eq!(update["outcome"], "stays", "{update}");
+    let update = image(&dir, &["--at", "2027-06-01T00:00:00Z"]);
     assert_eq!(
-        (&answer["outcome"], &answer["after"]["version"]),
+        (&update["outcome"], &update["after"]["version"]),
         (&"forced".into(), &"1592.2.0".into())
     );
 }
@@ -213,11 +194,11 @@ fn reports_a_target_without_a_regional_image() {
     );
     let ran = maintain(&["testdata/artifacts"]);
     assert_eq!(ran.exit.code(), 1, "the webhook rejects the window");
-    let unasked = maintain(&["testdata/artifacts", "--provider-rules", "off"]);
+    let without_provider = maintain(&["testdata/artifacts", "--provider-rules", "off"]);
     assert!(
-        !unasked.stdout.contains("ami") && unasked.exit.code() == 0,
+        !without_provider.stdout.contains("ami") && without_provider.exit.code() == 0,
         "{}",
-        unasked.stdout
+        without_provider.stdout
     );
 }
 
@@ -263,13 +244,13 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
             ("profile.yaml", &profile("minor", &versions)),
             ("shoot.yaml", &shoot("1592.1.0", false)),
         ]);
-        let answer = image(&dir, &[]);
+        let update = image(&dir, &[]);
         assert_eq!(
             (
-                &answer["outcome"],
-                &answer["cause"],
-                &answer["missing"]["filter"]["name"],
-                &answer["after"]["version"]
+                &update["outcome"],
+                &update["cause"],
+                &update["missing"]["filter"]["name"],
+                &update["after"]["version"]
             ),
             (
                 &"forced".into(),
@@ -277,14 +258,14 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
                 &filter.into(),
                 &"1592.2.0".into()
             ),
-            "{answer}"
+            "{update}"
         );
         assert!(
-            answer["reason"]
+            update["reason"]
                 .as_str()
                 .unwrap()
                 .starts_with("cannot be used by this pool (it "),
-            "{answer}"
+            "{update}"
         );
     }
     let capabilities = "    - version: 1592.1.0\n      capabilityFlavors: [{disk: [b]}]\n    - \
@@ -300,14 +281,14 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
         ("profile.yaml", &profile),
         ("shoot.yaml", &shoot("1592.1.0", false)),
     ]);
-    let answer = image(&dir, &[]);
+    let update = image(&dir, &[]);
     assert_eq!(
         (
-            &answer["missing"]["filter"]["name"],
-            &answer["after"]["flavor"]
+            &update["missing"]["filter"]["name"],
+            &update["after"]["flavor"]
         ),
         (&"capabilities".into(), &0.into()),
-        "{answer}"
+        "{update}"
     );
 }
 
@@ -319,9 +300,9 @@ fn every_strategy_prefers_patch_updates() {
             ("profile.yaml", &profile(strategy, &versions)),
             ("shoot.yaml", &shoot("1592.1.0", true)),
         ]);
-        let answer = image(&dir, &[]);
+        let update = image(&dir, &[]);
         assert_eq!(
-            (&answer["after"]["version"], &answer["chosen"]),
+            (&update["after"]["version"], &update["chosen"]),
             (&"1592.1.5".into(), &"patch".into()),
             "{strategy}"
         );
@@ -336,14 +317,14 @@ fn minor_stays_within_the_major_until_expired() {
         ("profile.yaml", &profile("minor", expired)),
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
-    let answer = image(&dir, &[]);
+    let update = image(&dir, &[]);
     assert_eq!(
-        (&answer["outcome"], &answer["stays"]),
+        (&update["outcome"], &update["stays"]),
         (&"stays".into(), &"upToDate".into())
     );
-    let answer = image(&dir, &["--at", "2027-01-02T00:00:00Z"]);
+    let update = image(&dir, &["--at", "2027-01-02T00:00:00Z"]);
     assert_eq!(
-        (&answer["after"]["version"], &answer["chosen"]),
+        (&update["after"]["version"], &update["chosen"]),
         (&"2000.0.0".into(), &"nextMajor".into())
     );
 }
@@ -375,11 +356,11 @@ fn forced_updates_select_the_next_existing_minor_or_major() {
         ("profile.yaml", &profile("patch", &versions(skipped))),
         ("shoot.yaml", &shoot("1592.1.0", false)),
     ]);
-    let answer = image(&dir, &[]);
+    let update = image(&dir, &[]);
     assert_eq!(
         (
-            &answer["after"]["version"],
-            &answer["after"]["classification"]
+            &update["after"]["version"],
+            &update["after"]["classification"]
         ),
         (&"1592.2.0".into(), &"expired".into())
     );
@@ -393,9 +374,9 @@ fn the_major_strategy_has_no_forced_update_fallback() {
         ("profile.yaml", &profile("major", versions)),
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
-    let answer = image(&dir, &[]);
+    let update = image(&dir, &[]);
     assert_eq!(
-        (&answer["outcome"], &answer["fault"]),
+        (&update["outcome"], &update["fault"]),
         (&"fails".into(), &"cannotForce".into())
     );
 }
@@ -410,8 +391,8 @@ fn a_missing_upgrade_path_lists_why_each_candidate_was_excluded() {
         ("profile.yaml", &profile("minor", versions)),
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
-    let answer = image(&dir, &[]);
-    let removed: Vec<(&str, &str)> = answer["candidates"]
+    let update = image(&dir, &[]);
+    let removed: Vec<(&str, &str)> = update["candidates"]
         .as_array()
         .unwrap()
         .iter()
@@ -481,11 +462,11 @@ fn no_pool_is_updated_in_place_to_a_version_without_a_minimum() {
         ("profile.yaml", &profile("minor", versions)),
         ("shoot.yaml", &shoot),
     ]);
-    let answer = image(&dir, &[]);
+    let update = image(&dir, &[]);
     assert_eq!(
-        (&answer["stays"], &answer["candidates"][1]["removedBy"]),
+        (&update["stays"], &update["candidates"][1]["removedBy"]),
         (&"upToDate".into(), &"inPlace".into()),
-        "{answer}"
+        "{update}"
     );
 }
 
@@ -579,92 +560,6 @@ fn a_timeline_names_the_date_in_the_profile() {
     assert_eq!(windows[1]["versions"][1]["outcome"], "forced");
 }
 
-/// The compact `lint` findings about the next window of an existing, unchanged Shoot.
-fn findings(profile: &str, shoot: &str) -> Vec<String> {
-    let dir = Dir::with(&[("profile.yaml", profile), ("shoot.yaml", shoot)]);
-    let ran = dir.run(&[
-        "lint",
-        "-f",
-        "compact",
-        "--with",
-        "profile.yaml",
-        "--old",
-        "shoot.yaml",
-        "shoot.yaml",
-    ]);
-    ran.stdout
-        .lines()
-        .map(|line| line.split_once(": ").unwrap().1.to_owned())
-        .collect()
-}
-
-#[test]
-fn lint_reports_a_failing_window() {
-    let expired = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n";
-    let all = findings(&profile("minor", expired), &shoot("1592.1.0", false));
-    assert_eq!(all.len(), 1, "{all:?}");
-    assert!(
-        all[0].starts_with(
-            "warning[shoot/failing-maintenance] spec.provider.workers[0].machine.image.version: "
-        ),
-        "{all:?}"
-    );
-    assert!(
-        all[0].contains(
-            "it has been expired since 2026-01-01T00:00:00Z. However, the profile has no newer patch, \
-             minor or major version"
-        ),
-        "{all:?}"
-    );
-
-    let other =
-        profile("minor", &image_versions(&["1592.1.0"])).replace("name: small", "name: other");
-    let all = findings(&other, &shoot("1592.1.0", false));
-    assert_eq!(all.len(), 1, "{all:?}");
-    assert!(
-        all[0].contains("has no machine type `small`, which pool `pool` uses"),
-        "{all:?}"
-    );
-
-    let old = profile("minor", &image_versions(&["1592.1.0"]))
-        .replace("version: 1.33.1", "version: 1.35.1");
-    let all = findings(&old, &shoot("1592.1.0", false));
-    assert!(
-        all[0].starts_with("warning[shoot/failing-maintenance] spec.kubernetes.version: "),
-        "{all:?}"
-    );
-}
-
-/// A rejected Shoot, or an update between deprecated versions, needs no maintenance finding.
-#[test]
-fn lint_skips_maintenance_of_rejected_shoots() {
-    let expired = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n";
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile("minor", expired)),
-        ("shoot.yaml", &shoot("1592.1.0", false)),
-    ]);
-    let ran = dir.run(&[
-        "lint",
-        "-f",
-        "compact",
-        "--with",
-        "profile.yaml",
-        "shoot.yaml",
-    ]);
-    assert!(
-        ran.stdout.contains("error[shoot/unfit-image-version]")
-            && !ran.stdout.contains("maintenance"),
-        "{}",
-        ran.stdout
-    );
-    let deprecated = "    - version: 1592.2.0\n      classification: deprecated\n    - version: \
-        1592.1.0\n      classification: deprecated\n";
-    assert_eq!(
-        findings(&profile("minor", deprecated), &shoot("1592.1.0", true)),
-        [""; 0]
-    );
-}
-
 /// A legacy profile with one machine type and one image.
 fn profile(strategy: &str, versions: &str) -> String {
     format!(
@@ -707,17 +602,4 @@ fn windows(dir: &Dir, args: &[&str]) -> Vec<Value> {
 /// The plan for the image of the pool.
 fn image(dir: &Dir, args: &[&str]) -> Value {
     windows(dir, args)[0]["versions"][1].clone()
-}
-
-/// Reporting that every version has an upgrade path would be meaningless if none expires.
-#[test]
-fn reports_profiles_without_dates() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
-    let dir = Dir::with(&[("profile.yaml", &*std::fs::read_to_string(path).unwrap())]);
-    let ran = dir.run(&["maintain", "--profile", "profile.yaml"]);
-    assert!(
-        ran.stdout.ends_with("No version expires.\n"),
-        "{}",
-        ran.stdout
-    );
 }

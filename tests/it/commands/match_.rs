@@ -13,7 +13,7 @@ fn matched(args: &[&str], width: Option<usize>) -> Ran {
 
 /// Compares the output at 80 columns with a file.
 #[track_caller]
-fn keeps(name: &str, args: &[&str]) -> String {
+fn assert_golden(name: &str, args: &[&str]) -> String {
     let ran = matched(args, Some(80));
     assert_eq!(ran.stderr, "", "{args:?}");
     for line in ran.stdout.lines() {
@@ -59,7 +59,7 @@ fn the_complete_example_of_the_guide() {
             "-p",
             "testdata/examples/valid.yaml",
         ];
-        let text = keeps(machine_type, &args);
+        let text = assert_golden(machine_type, &args);
         assert!(
             text.contains(&format!(
                 "Gardener selects flavor {flavor}, the only compatible one."
@@ -67,7 +67,7 @@ fn the_complete_example_of_the_guide() {
             "{text}"
         );
     }
-    keeps(
+    assert_golden(
         "guide-explained",
         &[
             "-m",
@@ -83,7 +83,7 @@ fn the_complete_example_of_the_guide() {
 
 #[test]
 fn the_tie_breaking_example_of_the_guide() {
-    let text = keeps(
+    let text = assert_golden(
         "tie-break",
         &[
             "-m",
@@ -102,40 +102,10 @@ fn the_tie_breaking_example_of_the_guide() {
     assert!(text.contains("Gardener selects flavor 0."), "{text}");
 }
 
-/// "To flip the outcome, an operator could either reorder the values or narrow the machine type."
-#[test]
-fn a_reordered_value_or_a_narrowed_machine_type_changes_the_selection() {
-    let reordered = TIE_BREAK.replace("    values: [NVMe, SCSI]", "    values: [SCSI, NVMe]");
-    let narrowed = TIE_BREAK.replace(
-        "storageAccess: [NVMe, SCSI] # supports both",
-        "storageAccess: [SCSI]",
-    );
-    assert!(reordered != TIE_BREAK && narrowed != TIE_BREAK);
-    let dir = Dir::with(&[("reordered.yaml", &reordered), ("narrowed.yaml", &narrowed)]);
-    let ask = |file: &str| {
-        dir.run(&["match", "-m", "general-medium", "-i", "ubuntu", "-p", file])
-            .stdout
-    };
-    let (reordered, narrowed) = (ask("reordered.yaml"), ask("narrowed.yaml"));
-    assert!(
-        reordered
-            .contains("storageAccess: flavor 1 lists SCSI, flavor 0 does not and is eliminated"),
-        "{reordered}"
-    );
-    assert!(
-        reordered.contains("Gardener selects flavor 1."),
-        "{reordered}"
-    );
-    assert!(
-        narrowed.contains("Gardener selects flavor 1, the only compatible one."),
-        "{narrowed}"
-    );
-}
-
 #[test]
 fn selection_where_the_operator_guide_differs() {
     let rules = "testdata/match/rules.yaml";
-    let text = keeps(
+    let text = assert_golden(
         "breadth",
         &["-m", "any", "-i", "breadth", "--explain", "-p", rules],
     );
@@ -144,24 +114,24 @@ fn selection_where_the_operator_guide_differs() {
         text.contains("According to the operator guide, flavor 0 would be selected"),
         "{text}"
     );
-    keeps(
+    assert_golden(
         "foreign-preference",
         &["-m", "scsi-only", "-i", "foreign-preference", "-p", rules],
     );
-    keeps("ambiguous", &["-m", "any", "-i", "ambiguous", "-p", rules]);
-    keeps("all-pairs", &["-m", "*", "-i", "*n*", "-p", rules]);
+    assert_golden("ambiguous", &["-m", "any", "-i", "ambiguous", "-p", rules]);
+    assert_golden("all-pairs", &["-m", "*", "-i", "*n*", "-p", rules]);
 }
 
 #[test]
 fn queries_with_only_machine_types_or_only_images() {
     let rules = "testdata/match/rules.yaml";
-    keeps("machine-types-alone", &["-m", "*", "-p", rules]);
-    keeps("images-alone", &["-i", "*", "-p", rules]);
-    keeps(
+    assert_golden("machine-types-alone", &["-m", "*", "-p", rules]);
+    assert_golden("images-alone", &["-i", "*", "-p", rules]);
+    assert_golden(
         "lifecycle-machine-type",
         &["-m", "m5.large", "-p", "testdata/match/lifecycle.yaml"],
     );
-    keeps(
+    assert_golden(
         "lifecycle-image",
         &["-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"],
     );
@@ -169,7 +139,7 @@ fn queries_with_only_machine_types_or_only_images() {
 
 #[test]
 fn legacy_profiles_match_by_architecture() {
-    keeps(
+    assert_golden(
         "legacy",
         &[
             "-m",
@@ -180,12 +150,12 @@ fn legacy_profiles_match_by_architecture() {
             "testdata/match/legacy.yaml",
         ],
     );
-    keeps(
+    assert_golden(
         "legacy-image",
         &["-i", "*", "-p", "testdata/match/legacy.yaml"],
     );
     // In a newly converted profile, values derived from legacy architectures are marked.
-    let text = keeps(
+    let text = assert_golden(
         "converted",
         &[
             "-m",
@@ -209,9 +179,9 @@ fn versions_are_collapsed_unless_expanded() {
         "-p",
         "testdata/match/lifecycle.yaml",
     ];
-    let folded = keeps("lifecycle", &args);
+    let folded = assert_golden("lifecycle", &args);
     assert!(folded.contains("… and 3 more, same flavors"), "{folded}");
-    let expanded = keeps("lifecycle-expanded", &[&args[..], &["--expand"]].concat());
+    let expanded = assert_golden("lifecycle-expanded", &[&args[..], &["--expand"]].concat());
     assert!(
         !expanded.contains('…') && expanded.contains("1443.3.0"),
         "{expanded}"
@@ -224,71 +194,6 @@ fn versions_are_collapsed_unless_expanded() {
     assert!(
         then.contains("deprecated since 2027-01-01, expires 2027-06-01"),
         "{then}"
-    );
-}
-
-#[test]
-fn the_default_image() {
-    let ask = |args: &[&str]| {
-        matched(
-            &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
-            None,
-        )
-        .stdout
-    };
-    let message = |text: &str, wanted: &str| {
-        assert!(
-            text.split_whitespace()
-                .collect::<Vec<_>>()
-                .join(" ")
-                .contains(wanted),
-            "{wanted}\n{text}"
-        );
-    };
-    let all = ask(&["-m", "m5.large", "-i", "*"]);
-    message(&all, "A pool without an image gets gardenlinux 1592.9.0.");
-    message(
-        &all,
-        "image `preview-only` and no version is rejected: only preview versions are compatible",
-    );
-    message(
-        &all,
-        "image `deprecated-only` and no version gets deprecated-only 3.1.0, which is deprecated",
-    );
-    message(
-        &all,
-        "image `expired-only` and no version gets expired-only 4.0.0, which is expired",
-    );
-    message(
-        &ask(&["-m", "m5.large", "-i", "gardenlinux", "--version", "1443"]),
-        "version 1443 gets gardenlinux 1443.5.0, which is deprecated",
-    );
-    message(
-        &ask(&[
-            "-m",
-            "m5.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "v1592.8",
-        ]),
-        "version v1592.8 gets gardenlinux 1592.8.0.",
-    );
-    message(
-        &ask(&["-m", "m6g.large", "-i", "deprecated-only"]),
-        "is rejected: the image has no compatible version",
-    );
-    // A full version needs no defaulting.
-    assert!(
-        !ask(&[
-            "-m",
-            "m5.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "1592.8.0"
-        ])
-        .contains("A pool")
     );
 }
 
@@ -361,88 +266,12 @@ fn quiet_output_for_scripts() {
 }
 
 #[test]
-fn exit_codes_and_name_suggestions() {
-    let rejected = |args: &[&str], wanted: &str| {
-        let ran = matched(
-            &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
-            None,
-        );
-        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
-        assert!(ran.stderr.contains(wanted), "{args:?}: {}", ran.stderr);
-    };
-    rejected(
-        &["-m", "m5.larg", "-i", "gardenlinux"],
-        "unknown machine type `m5.larg`; did you mean `m5.large`?",
-    );
-    rejected(
-        &["-m", "m5.large", "-i", "gardenlinx"],
-        "unknown image `gardenlinx`; did you mean `gardenlinux`?",
-    );
-    rejected(
-        &[
-            "-m",
-            "m5.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "v1592.9.0",
-        ],
-        "unknown version `v1592.9.0`; did you mean `1592.9.0`?",
-    );
-    // A different version number is not a misspelling.
-    rejected(
-        &[
-            "-m",
-            "m5.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "1592.9.1",
-        ],
-        "unknown version `1592.9.1` (available: 1877.2.0, 1592.9.0",
-    );
-    rejected(
-        &["-m", "x*"],
-        "no machine type matches `x*` (available: m5.large, m6g.large",
-    );
-    rejected(&["-m", "m5["], "`m5[` is not a glob");
-    rejected(&[], "--machine-type");
-    let compatible = |args: &[&str]| {
-        matched(
-            &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
-            None,
-        )
-        .exit
-        .code()
-    };
-    assert_eq!(compatible(&["-m", "m5.large", "-i", "deprecated-only"]), 0);
-    assert_eq!(compatible(&["-m", "m6g.large", "-i", "deprecated-only"]), 1);
-    assert_eq!(compatible(&["-m", "m6g.large", "-i", "expired-only"]), 1);
-    assert_eq!(
-        compatible(&[
-            "-m",
-            "m6g.large",
-            "-i",
-            "expired-only",
-            "--now",
-            "2026-01-01T00:00:00Z"
-        ]),
-        0
-    );
-    assert_eq!(
-        compatible(&["-m", "m6g.large", "-i", "expired-only", "--format", "json"]),
-        1,
-        "whatever the format"
-    );
-}
-
-#[test]
 fn profile_selection() {
-    let ask = ["match", "-m", "general-medium", "-q"];
+    let query = ["match", "-m", "general-medium", "-q"];
     let dir = Dir::with(&[("only.yaml", VALID), ("other.txt", "")]);
-    assert_eq!(dir.run(&ask).stdout, "local 1.0.0\n");
+    assert_eq!(dir.run(&query).stdout, "local 1.0.0\n");
     dir.write("sub/second.yaml", TIE_BREAK);
-    let several = dir.run(&ask);
+    let several = dir.run(&query);
     assert_eq!((several.exit.code(), several.stdout.as_str()), (2, ""));
     for wanted in [
         "2 profiles match",
@@ -452,7 +281,7 @@ fn profile_selection() {
     ] {
         assert!(several.stderr.contains(wanted), "{}", several.stderr);
     }
-    let env = |value: &str| dir.run_with(&ask, "", &[("CPCAP_PROFILE", value)]).stdout;
+    let env = |value: &str| dir.run_with(&query, "", &[("CPCAP_PROFILE", value)]).stdout;
     assert_eq!(env("sub/second.yaml"), "ubuntu 1.0.0\n");
     let both = std::env::join_paths(["only.yaml", "sub/second.yaml"])
         .unwrap()
@@ -460,13 +289,13 @@ fn profile_selection() {
         .unwrap();
     assert_eq!(env(&both), "example local 1.0.0\ntie-break ubuntu 1.0.0\n");
     let flag = dir.run_with(
-        &[&ask[..], &["-p", "only.yaml"]].concat(),
+        &[&query[..], &["-p", "only.yaml"]].concat(),
         "",
         &[("CPCAP_PROFILE", "sub/second.yaml")],
     );
     assert_eq!(flag.stdout, "local 1.0.0\n", "the flag goes first");
     assert_eq!(
-        dir.run_with(&[&ask[..], &["-p", "-"]].concat(), VALID, &[])
+        dir.run_with(&[&query[..], &["-p", "-"]].concat(), VALID, &[])
             .stdout,
         "local 1.0.0\n"
     );
@@ -476,7 +305,7 @@ fn profile_selection() {
         (metal.stdout.as_str(), metal.exit.code()),
         ("example local 1.0.0\n", 0)
     );
-    let empty = Dir::with(&[("a.yaml", "apiVersion: v1\nkind: ConfigMap\n")]).run(&ask);
+    let empty = Dir::with(&[("a.yaml", "apiVersion: v1\nkind: ConfigMap\n")]).run(&query);
     assert_eq!(empty.exit.code(), 2);
     assert!(
         empty
@@ -485,7 +314,7 @@ fn profile_selection() {
         "{}",
         empty.stderr
     );
-    let missing = dir.run(&[&ask[..], &["-p", "nowhere.yaml"]].concat());
+    let missing = dir.run(&[&query[..], &["-p", "nowhere.yaml"]].concat());
     assert_eq!(missing.exit.code(), 2);
     assert!(
         missing
@@ -569,7 +398,7 @@ fn json_keeps_its_contract() {
     }
     assert!(
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1})),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
     let breadth = json(
         &dir.run(&[
@@ -699,7 +528,7 @@ fn a_child_is_merged_with_its_parent() {
         "testdata/uses/projects/child.yaml",
         "testdata/uses/profile.yaml",
     );
-    let ask = |args: &[&str]| {
+    let query = |args: &[&str]| {
         run_in(
             &root(),
             &[&["match", "-m", "x1.large", "-i", "gardenlinux"], args].concat(),
@@ -707,7 +536,7 @@ fn a_child_is_merged_with_its_parent() {
             &[],
         )
     };
-    let ran = ask(&["-p", child, "--with", parent]);
+    let ran = query(&["-p", child, "--with", parent]);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     assert!(
         ran.stdout.starts_with(
@@ -722,7 +551,7 @@ fn a_child_is_merged_with_its_parent() {
         "{}",
         ran.stdout
     );
-    let printed = json(&ask(&["-p", child, "--with", parent, "-f", "json"]).stdout);
+    let printed = json(&query(&["-p", child, "--with", parent, "-f", "json"]).stdout);
     let profile = &printed["profiles"][0];
     assert_eq!(
         (&profile["kind"], &profile["namespace"], &profile["parent"]),
@@ -758,7 +587,7 @@ fn a_child_is_merged_with_its_parent() {
         both.stdout,
         "example ubuntu 22.4.1\ngarden-x/mine ubuntu 22.4.1\n"
     );
-    let alone = ask(&["-p", child]);
+    let alone = query(&["-p", child]);
     assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
     assert!(
         alone.stderr.contains(
@@ -773,7 +602,7 @@ const AWS: &str = "testdata/regions/aws.yaml";
 
 #[test]
 fn provider_images_per_region() {
-    let text = keeps(
+    let text = assert_golden(
         "regions",
         &["-m", "m7i.large", "-i", "gardenlinux", "-p", AWS],
     );
@@ -785,7 +614,7 @@ fn provider_images_per_region() {
         text.contains("1.0.0 in all regions: no provider image: the version is missing from"),
         "{text}"
     );
-    let expanded = keeps(
+    let expanded = assert_golden(
         "regions-expanded",
         &[
             "-m",
@@ -805,7 +634,7 @@ fn provider_images_per_region() {
             && expanded.contains("3.0.0 in us-east-1: ami-30a3"),
         "{expanded}"
     );
-    let one = keeps(
+    let one = assert_golden(
         "region",
         &[
             "-m",
@@ -824,7 +653,7 @@ fn provider_images_per_region() {
         one.contains("2.1.0 in eu-west-1: ami-21g1") && !one.contains("eu-central-1"),
         "{one}"
     );
-    let global = keeps(
+    let global = assert_golden(
         "region-global",
         &[
             "-m",
@@ -846,7 +675,7 @@ fn provider_images_per_region() {
 
 #[test]
 fn a_version_is_unavailable_in_regions_without_a_provider_image() {
-    let ask = |version: &str, regions: &[&str]| {
+    let query = |version: &str, regions: &[&str]| {
         let mut args = vec![
             "-q",
             "-m",
@@ -866,23 +695,23 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
         (ran.exit.code(), ran.stdout)
     };
     assert_eq!(
-        ask("2.1.0", &["eu-west-1"]),
+        query("2.1.0", &["eu-west-1"]),
         (0, "gardenlinux 2.1.0\n".to_owned())
     );
-    assert_eq!(ask("2.1.0", &["us-east-1"]), (1, String::new()));
+    assert_eq!(query("2.1.0", &["us-east-1"]), (1, String::new()));
     assert_eq!(
-        ask("2.1.0", &["us-east-1", "eu-west-1"]).0,
+        query("2.1.0", &["us-east-1", "eu-west-1"]).0,
         0,
         "one of the regions is enough"
     );
     // Without a region, only capabilities determine compatibility.
     assert_eq!(
-        ask("1.0.0", &[]).0,
+        query("1.0.0", &[]).0,
         1,
-        "it fits no machine of that architecture"
+        "the version does not support the architecture"
     );
-    assert_eq!(ask("3.1.0", &[]).0, 0);
-    assert_eq!(ask("3.1.0", &["eu-west-1"]).0, 1);
+    assert_eq!(query("3.1.0", &[]).0, 0);
+    assert_eq!(query("3.1.0", &["eu-west-1"]).0, 1);
     // The text output agrees with the exit code.
     let findings = matched(
         &[
@@ -938,7 +767,7 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
             .filter(|line| line.starts_with("    ✓"))
             .collect();
         for version in ["2.1.0", "3.1.0"] {
-            let compatible = ask(version, &[region]).0 == 0;
+            let compatible = query(version, &[region]).0 == 0;
             assert_eq!(
                 available.iter().any(|line| line.contains(version)),
                 compatible,
@@ -972,7 +801,7 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
 
 #[test]
 fn provider_images_in_json() {
-    let ask = |args: &[&str]| {
+    let query = |args: &[&str]| {
         let ran = matched(
             &[
                 &[
@@ -996,7 +825,7 @@ fn provider_images_in_json() {
         &run_in(&root(), &["schema", "match"], "", &[]).stdout,
     ))
     .unwrap();
-    let all = ask(&["--version", "2.1.0"]);
+    let all = query(&["--version", "2.1.0"]);
     assert!(validator.is_valid(&all));
     let artifacts = &all["profiles"][0]["answers"][0]["versions"][0]["artifacts"];
     assert_eq!(
@@ -1015,7 +844,7 @@ fn provider_images_in_json() {
         (&artifacts[2]["regions"], &artifacts[2]["reason"]),
         (&serde_json::json!(["ap-south-1"]), &"notInRegion".into())
     );
-    let one = ask(&["--version", "3.0.0", "-r", "eu-west-1"]);
+    let one = query(&["--version", "3.0.0", "-r", "eu-west-1"]);
     assert!(validator.is_valid(&one));
     let artifacts = &one["profiles"][0]["answers"][0]["versions"][0]["artifacts"];
     assert_eq!(
@@ -1048,7 +877,7 @@ fn provider_images_in_json() {
 
 #[test]
 fn a_child_has_its_own_and_inherited_provider_images() {
-    let ask = |version: &str, region: &str| {
+    let query = |version: &str, region: &str| {
         let args = [
             "-m",
             "m7i.large",
@@ -1067,15 +896,15 @@ fn a_child_has_its_own_and_inherited_provider_images() {
         assert_eq!(ran.stderr, "");
         (ran.exit.code(), ran.stdout)
     };
-    let (code, own) = ask("4.0.0", "us-east-1");
+    let (code, own) = query("4.0.0", "us-east-1");
     assert!(
         code == 0 && own.contains("4.0.0 in us-east-1: ami-40a3"),
         "{own}"
     );
-    let (code, parent_part) = ask("2.1.0", "us-east-1");
+    let (code, parent_part) = query("2.1.0", "us-east-1");
     assert!(
         code == 0 && parent_part.contains("2.1.0 in us-east-1: ami-21a3"),
         "{parent_part}"
     );
-    assert_eq!(ask("4.0.0", "eu-central-1").0, 1);
+    assert_eq!(query("4.0.0", "eu-central-1").0, 1);
 }

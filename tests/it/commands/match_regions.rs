@@ -12,16 +12,20 @@ fn elsewhere() -> String {
         .replace("  name: aws\n", "  name: asia\n")
         .replace(
             "  - name: eu\n    zones: [{name: eu-a}]\n",
-            "  - name: eu\n    zones: [{name: eu-a, unavailableMachineTypes: [m5.large]}, {name: eu-b, \
+            "  - name: eu\n    zones: [{name: eu-a, unavailableMachineTypes: \
+        [m5.large]}, {name: eu-b, \
              unavailableMachineTypes: [m5.large]}]\n  - name: us\n    zones: [{name: us-a, \
              unavailableMachineTypes: [m4.large]}, {name: us-b}]\n",
         )
-        .replace("[{name: eu, ami: ami-2}]", "[{name: eu, ami: ami-2}, {name: us, ami: ami-4}]")
+        .replace(
+            "[{name: eu, ami: ami-2}]",
+            "[{name: eu, ami: ami-2}, {name: us, ami: ami-4}]",
+        )
 }
 
 /// Runs a query. Returns the exit code, whether the JSON reports a match, and the normal and quiet
 /// output.
-fn ask(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
+fn query(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
     let run = |more: &[&str]| dir.run(&[&["match"], args, more].concat());
     let (human, quiet, json) = (run(&[]), run(&["-q"]), run(&["-f", "json"]));
     let report: Value = serde_json::from_str(&json.stdout)
@@ -53,7 +57,7 @@ fn a_profile_without_the_region_has_no_matches() {
     let dir = Dir::with(&[("aws.yaml", PROFILE), ("asia.yaml", &elsewhere())]);
     for provider in ["--provider-rules=aws", "--provider-rules=off"] {
         let both = &["-p", "aws.yaml", "-p", "asia.yaml", "-r", "us", provider];
-        let (_, _, human, quiet) = ask(&dir, &[&["--bastion"][..], both].concat());
+        let (_, _, human, quiet) = query(&dir, &[&["--bastion"][..], both].concat());
         assert!(
             human.contains("but the profile has none of the requested regions"),
             "{human}"
@@ -67,7 +71,7 @@ fn a_profile_without_the_region_has_no_matches() {
             &["-m", "m5.large"],
             &["-i", "gardenlinux"],
         ] {
-            let (_, _, human, quiet) = ask(&dir, &[names, both].concat());
+            let (_, _, human, quiet) = query(&dir, &[names, both].concat());
             assert!(
                 human.contains("unavailable: the profile has none of the requested regions"),
                 "{names:?}: {human}"
@@ -105,7 +109,7 @@ fn a_machine_type_that_no_zone_offers_does_not_match() {
         regions
             .iter()
             .for_each(|region| args.extend(["-r", region]));
-        let (found, _, human, _) = ask(&dir, &args);
+        let (found, _, human, _) = query(&dir, &args);
         assert_eq!(found, code, "{args:?}: {human}");
         assert!(human.contains(message), "{args:?}: {human}");
     }
@@ -133,7 +137,7 @@ fn a_machine_type_that_no_zone_offers_does_not_match() {
         );
         assert!(!(lacks && answer["fits"] == true), "{answer}");
     }
-    let (_, _, _, quiet) = ask(&dir, &["-i", "gardenlinux", "-p", "asia.yaml", "-r", "eu"]);
+    let (_, _, _, quiet) = query(&dir, &["-i", "gardenlinux", "-p", "asia.yaml", "-r", "eu"]);
     assert_eq!(quiet, "m4.large\n");
 }
 

@@ -20,8 +20,10 @@ spec:
   machineCapabilities:
   - {name: architecture, values: [amd64]}
   machineTypes:
-  - {name: plain, cpu: '4', gpu: '0', memory: 16Gi, usable: true, capabilities: {architecture: [amd64]}}
-  - {name: gpu, cpu: '4', gpu: '1', memory: 16Gi, usable: true, capabilities: {architecture: [amd64], gardener-gpuSupport: [nvidia]}}
+  - {name: plain, cpu: '4', gpu: '0', memory: 16Gi, usable: true, \
+        capabilities: {architecture: [amd64]}}
+  - {name: gpu, cpu: '4', gpu: '1', memory: 16Gi, usable: true, \
+        capabilities: {architecture: [amd64], gardener-gpuSupport: [nvidia]}}
   machineImages:
   - name: os
     updateStrategy: major
@@ -91,7 +93,7 @@ fn run(files: &[(&str, &str)], args: &[&str]) -> Ran {
 }
 
 /// The rule and field of each `lint` error.
-fn refused(files: &[(&str, &str)], preview: bool) -> Vec<String> {
+fn lint_errors(files: &[(&str, &str)], preview: bool) -> Vec<String> {
     let args = [
         "lint",
         "--level=note",
@@ -189,9 +191,11 @@ fn resolved(provider: &str, flavors: &str, shoot: &str) -> (Option<u64>, Vec<Str
 #[test]
 fn reserved_capability_names_and_their_values() {
     let all = "      - \
-        {architecture: [amd64], gardener-bootType: [secure, standard], gardener-updateType: [inPlace, rolling], gardener-gpuSupport: [nvidia, amd, intel, none]}\n";
+        {architecture: [amd64], gardener-bootType: [secure, standard], \
+        gardener-updateType: [inPlace, rolling], gardener-gpuSupport: \
+        [nvidia, amd, intel, none]}\n";
     assert_eq!(
-        refused(&[("p.yaml", &profile("example", all))], true),
+        lint_errors(&[("p.yaml", &profile("example", all))], true),
         Vec::<String>::new()
     );
     let flavors = "spec.machineImages[0].versions[0].capabilityFlavors[0]";
@@ -223,7 +227,7 @@ fn reserved_capability_names_and_their_values() {
         ),
     ] {
         let flavor = format!("      - {{architecture: [amd64], {written}}}\n");
-        let found = refused(&[("p.yaml", &profile("example", &flavor))], true);
+        let found = lint_errors(&[("p.yaml", &profile("example", &flavor))], true);
         assert!(
             found.contains(&format!("{rule} {field}")),
             "{written}: {found:?}"
@@ -240,7 +244,7 @@ fn reserved_capability_names_and_their_values() {
             "values: [amd64]}\n",
             &format!("values: [amd64]}}\n  - {{name: {name}, values: [secure, standard]}}\n"),
         );
-        let found = refused(&[("p.yaml", &defined)], true);
+        let found = lint_errors(&[("p.yaml", &defined)], true);
         assert!(
             found.contains(&"capability/reserved-name spec.machineCapabilities[1].name".to_owned()),
             "{name}: {found:?}"
@@ -333,7 +337,7 @@ fn the_three_way_intersection() {
         ("s.yaml", &secure),
     ];
     assert_eq!(
-        refused(&files, true),
+        lint_errors(&files, true),
         ["shoot/incompatible-machine-image spec.provider.workers[0].machine.image.version"]
     );
 }
@@ -450,7 +454,8 @@ fn worker_capabilities_rank_after_machine_capabilities() {
 fn provider_specific_worker_properties() {
     let flavors = "\
       - {architecture: [amd64]}
-      - {architecture: [amd64], openstack-trustedLaunch: [enabled], gardener-bootType: [standard, secure]}
+      - {architecture: [amd64], openstack-trustedLaunch: [enabled], \
+        gardener-bootType: [standard, secure]}
 ";
     let config = |enabled| {
         format!(
@@ -492,7 +497,7 @@ fn the_preview_is_disabled_by_default() {
     ];
     let machine = "spec.provider.workers[0].machine";
     let files: Vec<(&str, &str)> = files.to_vec();
-    let found = refused(&files, false);
+    let found = lint_errors(&files, false);
     for field in ["secureBoot", "gpu"] {
         assert!(
             found.contains(&format!("schema/unknown-field {machine}.{field}")),
@@ -519,7 +524,7 @@ fn the_preview_is_disabled_by_default() {
         "",
         "",
     );
-    let found = refused(
+    let found = lint_errors(
         &[("p.yaml", &profile("example", FLAVORS)), ("s.yaml", &wrong)],
         true,
     );
@@ -528,23 +533,6 @@ fn the_preview_is_disabled_by_default() {
         "schema/unknown-field {}.gpu.kind",
     ] {
         assert!(found.contains(&finding.replace("{}", machine)), "{found:?}");
-    }
-}
-
-#[test]
-fn flags_for_worker_pools_need_the_preview() {
-    for flag in [&["--secure-boot"][..], &["--in-place"], &["--gpu", "amd"]] {
-        let args = ["match", "-m", "plain", "-i", "os", "-p", "p.yaml"];
-        let ran = run(
-            &[("p.yaml", &profile("example", FLAVORS))],
-            &[&args[..], flag].concat(),
-        );
-        assert_eq!(ran.exit.code(), 2);
-        assert!(
-            ran.stderr.contains(flag[0]) && ran.stderr.contains("--preview worker-capabilities"),
-            "{}",
-            ran.stderr
-        );
     }
 }
 

@@ -15,7 +15,7 @@ fn here(args: &[&str]) -> Ran {
 
 /// Runs in `testdata/render` and compares the output with the named golden file.
 #[track_caller]
-fn keeps(name: &str, args: &[&str]) -> String {
+fn assert_golden(name: &str, args: &[&str]) -> String {
     let ran = here(args);
     golden(
         format!("testdata/golden/render/{name}.txt"),
@@ -49,12 +49,12 @@ fn cases() -> Vec<Value> {
 
 #[test]
 fn golden_outputs() {
-    let text = keeps("object", &["render", "--with", "parent.yaml", "child.yaml"]);
+    let text = assert_golden("object", &["render", "--with", "parent.yaml", "child.yaml"]);
     assert!(
         text.contains("\n---\n"),
         "several objects are several documents"
     );
-    let text = keeps(
+    let text = assert_golden(
         "provenance",
         &[
             "render",
@@ -74,7 +74,7 @@ fn golden_outputs() {
     ] {
         assert!(text.contains(wanted), "{wanted}\n{text}");
     }
-    keeps(
+    assert_golden(
         "cloudprofile",
         &[
             "render",
@@ -87,7 +87,7 @@ fn golden_outputs() {
             "child.yaml",
         ],
     );
-    let text = keeps(
+    let text = assert_golden(
         "diff",
         &["render", "--diff", "--with", "parent.yaml", "child.yaml"],
     );
@@ -145,7 +145,7 @@ fn provider_config_of_an_unknown_provider() {
 /// The example from GEP-25, including its invalid date and numeric versions.
 #[test]
 fn the_example_of_gep_25() {
-    let text = keeps(
+    let text = assert_golden(
         "gep-25",
         &[
             "render",
@@ -195,7 +195,7 @@ fn the_example_of_gep_25() {
     ] {
         assert!(lint.contains(wanted), "{wanted}\n{lint}");
     }
-    let verbs = keeps("gep-25-verbs", &["verbs", "gep-25.yaml"]);
+    let verbs = assert_golden("gep-25-verbs", &["verbs", "gep-25.yaml"]);
     assert!(verbs.contains(
         "GEP-25 spells it modify-spec-machineImages; the API server checks modify-spec-machineimages."
     ));
@@ -620,8 +620,8 @@ fn render_uses_the_prepared_object() {
 
 #[test]
 fn verbs() {
-    keeps("verbs", &["verbs", "child.yaml"]);
-    keeps("verbs-json", &["verbs", "-f", "json", "child.yaml"]);
+    assert_golden("verbs", &["verbs", "child.yaml"]);
+    assert_golden("verbs-json", &["verbs", "-f", "json", "child.yaml"]);
     let stored = CHILD.replace("2027-06-30T02", "2027-06-30T03");
     let dir = Dir::with(&[
         ("stored.yaml", &stored),
@@ -645,7 +645,7 @@ fn verbs() {
     assert!(validator.is_valid(&update));
     assert!(
         !validator.is_valid(&json!({ "schemaVersion": 1 })),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
     let code = |args: &[&str]| dir.run(&[&["verbs"], args].concat()).exit.code();
     assert_eq!(code(&["child.yaml"]), 0);
@@ -660,7 +660,7 @@ fn verbs() {
 
 #[test]
 fn rbac() {
-    let text = keeps("rbac", &["verbs", "--rbac", "child.yaml", "gep-25.yaml"]);
+    let text = assert_golden("rbac", &["verbs", "--rbac", "child.yaml", "gep-25.yaml"]);
     assert!(text.starts_with("# Replace the subject REPLACE-ME"));
     let all = documents(&text);
     assert_eq!(all.len(), 4, "a Role and a RoleBinding for each namespace");

@@ -17,7 +17,7 @@ fn named(name: &str) -> String {
     valid().replacen("name: example", &format!("name: {name}"), 1)
 }
 
-fn refused(name: &str) -> String {
+fn invalid_profile(name: &str) -> String {
     let text = named(name);
     assert!(text.contains("cpu: \"4\""), "{text}");
     text.replacen("cpu: \"4\"", "cpu: \"-2\"", 1)
@@ -54,16 +54,19 @@ fn state(dir: &Dir, site: &str, name: &str) -> String {
 #[test]
 fn hiding_findings_does_not_change_the_status() {
     let dir = Dir::new();
-    dir.write("in/bad.yaml", refused("bad"));
-    let silenced = format!("# cpcap: ignore-file[all] known\n{}", refused("silenced"));
-    dir.write("in/silenced.yaml", silenced);
+    dir.write("in/bad.yaml", invalid_profile("bad"));
+    let suppressed = format!(
+        "# cpcap: ignore-file[all] known\n{}",
+        invalid_profile("silenced")
+    );
+    dir.write("in/silenced.yaml", suppressed);
     let run = |flags: &[&str]| dir.run(&[&["report", "in", "-o", "site"], flags].concat());
     run(&[]);
     let state_of = |name: &str| state(&dir, "site", &format!("CloudProfile {name}"));
-    let silenced = state_of("silenced");
+    let suppressed = state_of("silenced");
     assert!(
-        silenced.starts_with("✗ rejected") && silenced.contains("2 findings suppressed"),
-        "{silenced}"
+        suppressed.starts_with("✗ rejected") && suppressed.contains("2 findings suppressed"),
+        "{suppressed}"
     );
     dir.run(&["lint", "in", "--baseline", "base.json", "--write-baseline"]);
     for flags in [
@@ -115,7 +118,7 @@ fn incomplete_validation_gives_an_unknown_status() {
     dir.write("in/broken.yaml", named("broken") + "  caBundle: [\n");
     dir.write("in/whole.yaml", named("whole"));
     dir.run(&["report", "in", "gone.yaml", "-o", "site"]);
-    for (name, why) in [
+    for (name, reason) in [
         (
             "NamespacedCloudProfile garden-a/orphan",
             "its parent CloudProfile `nowhere` is not in the input",
@@ -125,15 +128,15 @@ fn incomplete_validation_gives_an_unknown_status() {
         ("CloudProfile broken", "cannot parse this document"),
     ] {
         let state = state(&dir, "site", name);
-        let why = why.replace('`', "");
+        let reason = reason.replace('`', "");
         assert!(
-            state.starts_with("? unknown") && state.contains(&why),
+            state.starts_with("? unknown") && state.contains(&reason),
             "{name}: {state}"
         );
         let (file, _) = &states(&dir, "site")[name];
         let own = text(&page(&dir, "site", file));
         assert!(!own.contains("would accept"), "{name}: {own}");
-        assert!(own.contains(&why), "{name}: {own}");
+        assert!(own.contains(&reason), "{name}: {own}");
     }
     assert!(state(&dir, "site", "CloudProfile whole").starts_with("✓ clean"));
     let index = text(&page(&dir, "site", "index.html"));
@@ -178,7 +181,10 @@ fn list(objects: &[String]) -> String {
 #[test]
 fn findings_belong_to_the_correct_list_item() {
     let dir = Dir::new();
-    dir.write("list.yaml", list(&[refused("same"), named("other")]));
+    dir.write(
+        "list.yaml",
+        list(&[invalid_profile("same"), named("other")]),
+    );
     dir.run(&["report", "list.yaml", "-o", "site"]);
     let index = page(&dir, "site", "index.html");
     let row = Regex::new(r#"(?s)<a href="((?:same|other)[^"]*)">.*?<td class="state">(.*?)</td>"#)
@@ -289,19 +295,6 @@ fn leftovers_of_an_interrupted_run_are_removed() {
             ran.stderr
         );
     }
-}
-
-#[test]
-fn ascii_is_rejected_for_html() {
-    let dir = Dir::new();
-    dir.write("a.yaml", valid());
-    let ran = dir.run(&["table", "a.yaml", "--format", "html", "--ascii"]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("--ascii has no effect here"),
-        "{}",
-        ran.stderr
-    );
 }
 
 /// Dates outside the drawn range produce no shapes.

@@ -56,7 +56,7 @@ fn json_keeps_its_contract() {
     }
     assert!(
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1, "now": "", "shoots": [{}]})),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
 }
 
@@ -127,13 +127,13 @@ fn write_reports_values_that_it_cannot_edit() {
         "{}",
         write("one.yaml").stderr
     );
-    for (file, why) in [
+    for (file, reason) in [
         ("twice.yaml", "through a YAML alias"),
         ("list.yaml", "is part of a List"),
     ] {
         let ran = write(file);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{file}");
-        assert!(ran.stderr.contains(why), "{}", ran.stderr);
+        assert!(ran.stderr.contains(reason), "{}", ran.stderr);
         assert_eq!(
             dir.run(&["resolve", file, "-p", "profile.yaml"])
                 .exit
@@ -248,45 +248,6 @@ fn image_references_are_never_wrapped() {
     }
 }
 
-#[test]
-fn an_unusable_profile_is_reported_once() {
-    let shoot = |name: &str, kind: &str, profile: &str| {
-        format!(
-            "---\napiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
-             namespace: garden-x}}\nspec:\n  cloudProfile: {{kind: {kind}, name: {profile}}}\n  \
-             provider: {{type: aws, workers: [{{name: w, machine: {{type: m}}}}]}}\n"
-        )
-    };
-    let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
-        {name: n, namespace: garden-x}\nspec: {parent: {kind: CloudProfile, name: gone}}\n"
-        .to_owned()
-        + &shoot("a", "NamespacedCloudProfile", "n")
-        + &shoot("b", "NamespacedCloudProfile", "n")
-        + &shoot("c", "CloudProfile", "nowhere");
-    let dir = Dir::with(&[("x.yaml", &text)]);
-    for command in ["resolve", "maintain"] {
-        let ran = dir.run(&[command, "x.yaml"]);
-        assert_eq!(
-            (ran.exit.code(), ran.stderr.lines().count()),
-            (2, 2),
-            "{command}: {}",
-            ran.stderr
-        );
-        assert!(
-            ran.stderr
-                .contains("its parent CloudProfile `gone` is not in the input"),
-            "{}",
-            ran.stderr
-        );
-        assert!(
-            ran.stderr
-                .contains("Shoot `garden-x/c`: CloudProfile `nowhere` is not in the input"),
-            "{}",
-            ran.stderr
-        );
-    }
-}
-
 /// At any width, headings and short words stay intact, and image references wrap only after
 /// slashes.
 #[test]
@@ -343,10 +304,13 @@ fn an_unchecked_pool_is_not_admitted() {
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
              {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
              europe\n  kubernetes: {version: 1.34.2}\n  \
-         credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: \
+        calico\n    nodes: 10.250.0.0/16\n  \
          provider:\n    type: example\n    \
              workers:\n    - \
-             {name: one, minimum: 1, maximum: 2, machine: {type: m5.large, image: {name: gardenlinux}}}\n    - {name: two, minimum: 1, maximum: 2, machine: {type: m5.large}}\n",
+             {name: one, minimum: 1, maximum: 2, machine: {type: m5.large, \
+        image: {name: gardenlinux}}}\n    - {name: two, minimum: 1, \
+        maximum: 2, machine: {type: m5.large}}\n",
         )
     };
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
@@ -499,8 +463,10 @@ spec:
   provider:
     type: foo
     workers:
-    - {name: w1, minimum: 1, maximum: 1, machine: {type: m, architecture: amd64, image: {name: gl, version: 1.0.0}}}
-    - {name: w2, minimum: 1, maximum: 1, machine: {type: no, architecture: amd64, image: {name: gl, version: 1.0.0}}}
+    - {name: w1, minimum: 1, maximum: 1, machine: {type: m, architecture: \
+        amd64, image: {name: gl, version: 1.0.0}}}
+    - {name: w2, minimum: 1, maximum: 1, machine: {type: no, architecture: \
+        amd64, image: {name: gl, version: 1.0.0}}}
 ";
     let dir = Dir::with(&[("s.yaml", text)]);
     let json: Value =

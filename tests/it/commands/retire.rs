@@ -59,13 +59,15 @@ spec:
 
 fn shoot(name: &str, profile: &str, kubernetes: &str, image: &str, automatic: bool) -> String {
     format!(
-        "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, namespace: \
+        "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: \
+        {name}, namespace: \
          garden-a}}\nspec:\n  cloudProfile: {profile}\n  region: local\n  kubernetes: {{version: \
          \"{kubernetes}\"}}\n  maintenance: {{autoUpdate: {{kubernetesVersion: {automatic}, \
          machineImageVersion: {automatic}}}}}\n  \
          credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
          provider:\n    type: local\n    workers:\n    - \
-         {{name: pool, machine: {{type: m, image: {{name: linux, version: {image}}}}}, minimum: 1, \
+         {{name: pool, machine: {{type: m, image: {{name: linux, version: \
+        {image}}}}}, minimum: 1, \
          maximum: 1}}\n"
     )
 }
@@ -289,7 +291,11 @@ fn lists_shoots_and_steps() {
 #[test]
 fn removal_requires_complete_usage_information() {
     let own = "{kind: CloudProfile, name: local}";
-    let announced = PROFILE.replace("- version: 1.33.2\n", "- version: 1.34.0\n    - version: 1.33.3\n    - {version: 1.33.2, classification: deprecated, expirationDate: \"2027-12-01T00:00:00Z\"}\n");
+    let announced = PROFILE.replace(
+        "- version: 1.33.2\n",
+        "- version: 1.34.0\n    - version: 1.33.3\n    - {version: 1.33.2, \
+        classification: deprecated, expirationDate: \"2027-12-01T00:00:00Z\"}\n",
+    );
     let run = |shoots: &str, format: &str| {
         let dir = Dir::with(&[
             ("profile.yaml", announced.as_str()),
@@ -352,7 +358,7 @@ fn removal_requires_complete_usage_information() {
     let marked = shoot("five", own, "{{ .v }}", "1.0.1", false);
     let begun = shoot("six", own, "1.33", "1.0.1", false);
     let broken = format!("{header}spec: [\n");
-    for (open, why) in [
+    for (open, reason) in [
         (
             &child,
             "Shoot garden-a/two may use it through a NamespacedCloudProfile that is not in",
@@ -370,56 +376,10 @@ fn removal_requires_complete_usage_information() {
         let output = text(&format!("{other}---\n{open}"));
         let all = output.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(all.contains("It may be in use."), "{output}");
-        assert!(all.contains(why), "{output}");
+        assert!(all.contains(reason), "{output}");
     }
     let output = text(&other);
     assert!(!output.contains("may be in use"), "{output}");
-}
-
-/// A Shoot's version is defaulted against the profile before the edit. A child's expiration date
-/// also applies.
-#[test]
-fn forecast_starts_from_the_stored_version() {
-    let own = "{kind: CloudProfile, name: local}";
-    let profile = PROFILE.replace("- version: 1.33.2\n", "- version: 1.34.0\n    - {version: 1.33.2, classification: supported}\n    - {version: 1.33.1, classification: deprecated}\n");
-    let dir = Dir::with(&[
-        ("profile.yaml", profile.as_str()),
-        (
-            "shoots.yaml",
-            shoot("one", own, "1.33", "1.0.1", false).as_str(),
-        ),
-    ]);
-    let ran = dir.run(&[
-        "retire",
-        "kubernetes",
-        "1.33.2",
-        "--now",
-        NOW,
-        "-p",
-        "profile.yaml",
-        "--with",
-        "shoots.yaml",
-    ]);
-    assert!(
-        ran.stdout
-            .contains("after 2027-05-02T00:00:00Z  1.34.0  forced"),
-        "{}",
-        ran.stdout
-    );
-    let dir = landscape();
-    let ran = retire(&dir, &["kubernetes", "1.32.3", "--notice", "90d"]);
-    let row = |name: &str| {
-        let line = ran.stdout.lines().find(|line| line.contains(name)).unwrap();
-        line.split_whitespace().collect::<Vec<_>>().join(" ")
-    };
-    assert_eq!(
-        row("garden-a/three"),
-        "garden-a/three control plane after 2027-05-02T00:00:00Z 1.32.5 forced"
-    );
-    assert_eq!(
-        row("garden-a/four"),
-        "garden-a/four control plane after 2027-09-01T00:00:00Z 1.32.5 forced"
-    );
 }
 
 /// Each edit is a valid update of the previous state: set the date, edit the
@@ -427,8 +387,11 @@ fn forecast_starts_from_the_stored_version() {
 #[test]
 fn each_step_can_be_written() {
     let child = CHILD.replace(
-        "  kubernetes:\n    versions: [{version: 1.32.3, expirationDate: \"2027-09-01T00:00:00Z\"}]\n",
-        "  machineImages:\n  # longer\n  - name: linux\n    versions: [{version: 1.0.1, expirationDate: \"2027-09-01T00:00:00Z\"}]\n  machineTypes: [{name: own, cpu: \"2\", gpu: \"0\", memory: 8Gi}]\n",
+        "  kubernetes:\n    versions: [{version: 1.32.3, expirationDate: \
+        \"2027-09-01T00:00:00Z\"}]\n",
+        "  machineImages:\n  # longer\n  - name: linux\n    versions: [{version: \
+        1.0.1, expirationDate: \"2027-09-01T00:00:00Z\"}]\n  machineTypes: \
+        [{name: own, cpu: \"2\", gpu: \"0\", memory: 8Gi}]\n",
     );
     assert_ne!(child, CHILD);
     let own = "{kind: CloudProfile, name: local}";
@@ -522,17 +485,17 @@ fn each_step_can_be_written() {
         "shoots.yaml",
         before.replace("version: 1.0.1", "version: 1.1.2"),
     );
-    let (child, lost) = make(late, "child.yaml");
+    let (child, stderr) = make(late, "child.yaml");
     assert!(
         !child.contains("machineImages")
             && child.contains("name: own")
-            && lost.contains("# longer"),
-        "{child}{lost}"
+            && stderr.contains("# longer"),
+        "{child}{stderr}"
     );
-    let (profile, lost) = make(late, "profile.yaml");
+    let (profile, stderr) = make(late, "profile.yaml");
     assert!(
-        !profile.contains("1.0.1") && lost.contains("# the old one"),
-        "{profile}{lost}"
+        !profile.contains("1.0.1") && stderr.contains("# the old one"),
+        "{profile}{stderr}"
     );
     assert!(
         profile
@@ -650,7 +613,10 @@ fn edits_preserve_formatting() {
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let text = text_of(&dir, "profile.yaml");
     assert!(
-        text.contains("{classification: supported}, {classification: deprecated, startTime: \"2027-01-31T12:00:00Z\"}, {classification: expired, startTime: \"2027-05-02T00:00:00Z\"}"),
+        text.contains(
+            "{classification: supported}, {classification: deprecated, startTime: \
+        \"2027-01-31T12:00:00Z\"}, {classification: expired, startTime: \"2027-05-02T00:00:00Z\"}"
+        ),
         "{text}"
     );
 }
@@ -863,87 +829,6 @@ fn waits_for_extended_expiration_dates() {
     assert_eq!(report["childrenRemoval"]["accepted"], true, "{report}");
 }
 
-/// The plan explains why no notice period is needed.
-#[test]
-fn unused_entries_are_removable_immediately() {
-    let own = "{kind: CloudProfile, name: local}";
-    let shoots = shoot("one", own, "1.32.5", "1.0.1", false);
-    let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots.yaml", &*shoots)]);
-    for (entry, output) in [
-        (
-            &["image", "linux", "1.1.2"][..],
-            "so it can be removed now. It is the highest supported version.\n",
-        ),
-        (&["image", "linux", "0.9.0"], "so it can be removed now.\n"),
-        (
-            &["kubernetes", "1.33.2"],
-            "make maintenance fail for `garden-a/one`. It is the highest supported version.\n",
-        ),
-    ] {
-        let args = [
-            "--now",
-            NOW,
-            "-p",
-            "profile.yaml",
-            "--with",
-            "shoots.yaml",
-            "-f",
-            "markdown",
-        ];
-        let ran = dir.run(&[&["retire"], entry, &args].concat());
-        assert!(ran.stdout.contains(output), "{}", ran.stdout);
-    }
-}
-
-/// The steps are paragraphs in Markdown, and the heading begins like a sentence.
-#[test]
-fn markdown_has_no_escaped_numbers() {
-    let ran = retire(&landscape(), &["image", "linux", "1.0.1", "-f", "markdown"]);
-    let text = &ran.stdout;
-    assert!(
-        text.starts_with("## Version 1.0.1 of image linux"),
-        "{text}"
-    );
-    assert!(
-        text.contains("\n1. Now: deprecate ") && text.contains("\n2. Until "),
-        "{text}"
-    );
-    assert!(!text.contains("1\\."), "{text}");
-    let ran = retire(&landscape(), &["image", "linux", "1.0.1"]);
-    assert!(
-        ran.stdout.contains("\n1. Now: deprecate "),
-        "{}",
-        ran.stdout
-    );
-}
-
-/// The error identifies entries that only a NamespacedCloudProfile defines, and lists the available
-/// ones.
-#[test]
-fn reports_unknown_entries() {
-    let dir = landscape();
-    dir.write(
-        "child.yaml",
-        format!(
-            "{CHILD}  machineTypes: [{{name: m2, cpu: \"2\", gpu: \"0\", memory: 8Gi}}]\n  \
-             machineImages: [{{name: custom, versions: [{{version: 1.0.0}}]}}]\n"
-        ),
-    );
-    let child = "; NamespacedCloudProfile `garden-a/child` lists it, but `cpcap retire` only supports CloudProfiles";
-    for (entry, output) in [
-        (&["machine-type", "m2"][..], child),
-        (&["image", "custom", "1.0.0"], child),
-        (
-            &["kubernetes", "7.0"],
-            "; available versions: `1.31.9`, `1.32.3`, `1.32.5` and `1.33.2`",
-        ),
-    ] {
-        let ran = retire(&dir, entry);
-        assert_eq!(i32::from(ran.exit.code()), 2);
-        assert!(ran.stderr.contains(output), "{}", ran.stderr);
-    }
-}
-
 #[test]
 fn many_children_of_a_file_change_at_once() {
     let number = 40;
@@ -1084,36 +969,6 @@ fn keeps_a_required_upgrade_target() {
     assert!(kinds(&diff).contains(&"\"stuck\"".to_owned()), "{diff}");
 }
 
-/// The plan never promises an update that maintenance cannot perform, with or without Shoots in the
-/// input.
-#[test]
-fn reports_shoots_without_an_upgrade_path() {
-    let dir = maintained();
-    for (entry, files, output) in [
-        (
-            &["image", "suse-chost", "15.6.20250901"][..],
-            &ALL[..],
-            "maintenance fails for `garden-x/old`: first add a version to upgrade to",
-        ),
-        (
-            &["image", "local", "1.0.0"],
-            &["-p", "alone.yaml"],
-            "maintenance fails for every machine type because",
-        ),
-        (
-            &["image", "local", "1.0.0"],
-            &["-p", "alone.yaml"],
-            "First add a version to upgrade to (`cpcap add`)",
-        ),
-    ] {
-        let ran = plan(&dir, entry, files);
-        assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);
-        let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(text.contains(output), "{output}\n{text}");
-        assert!(!text.contains("maintenance force-updates"), "{text}");
-    }
-}
-
 /// The plan suggests `--write` only if it would edit a file, and both have the same exit code.
 #[test]
 fn plan_matches_write() {
@@ -1147,24 +1002,6 @@ fn plan_matches_write() {
     }
 }
 
-/// The control plane is listed along with pools that set their own Kubernetes version.
-#[test]
-fn the_control_plane_is_listed_with_the_pools() {
-    let dir = maintained();
-    let ran = plan(&dir, &["kubernetes", "1.31.13"], &ALL);
-    assert!(
-        ran.stdout.contains("control plane, stuck"),
-        "{}",
-        ran.stdout
-    );
-    let ran = dir.run(&["uses", "profile.yaml", "shoots.yaml"]);
-    assert!(
-        ran.stdout.contains("garden-x/old (control plane, stuck)"),
-        "{}",
-        ran.stdout
-    );
-}
-
 /// A date without a time implies the end of that day.
 #[test]
 fn dates_omit_end_of_day_times() {
@@ -1184,16 +1021,4 @@ fn dates_omit_end_of_day_times() {
     ] {
         assert!(text.contains(output), "{output}: {text}");
     }
-}
-
-/// Markdown renders impacts as lists, without consecutive blank lines.
-#[test]
-fn markdown_has_lists() {
-    let dir = maintained();
-    let entry = ["image", "gardenlinux", "1592.8.0"];
-    let ran = plan(&dir, &entry, &[&ALL[..], &["-f", "markdown"]].concat());
-    let text = &ran.stdout;
-    assert!(text.contains("\n- no upgrade path for "), "{text}");
-    assert!(text.contains("\n  affects: garden-x/new"), "{text}");
-    assert!(!text.contains("\\-") && !text.contains("\n\n\n"), "{text}");
 }

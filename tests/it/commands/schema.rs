@@ -14,7 +14,7 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::gardener::provider;
 use cpcap::gardener::provider::Provider;
 use cpcap::gardener::provider::part::{ProviderConfigSection, Webhook};
-use cpcap::output::schemas as editor;
+use cpcap::output::schemas;
 use jsonschema::Validator;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -26,9 +26,9 @@ struct Schemas(BTreeMap<String, Validator>);
 impl Schemas {
     fn new() -> Self {
         let validator =
-            |name: &str| jsonschema::draft202012::new(&editor::find(name).unwrap()).unwrap();
+            |name: &str| jsonschema::draft202012::new(&schemas::find(name).unwrap()).unwrap();
         Self(
-            editor::names()
+            schemas::names()
                 .into_iter()
                 .map(|(name, _)| (name.clone(), validator(&name)))
                 .collect(),
@@ -81,7 +81,7 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
         let api_version = format!("{group}.extensions.gardener.cloud/v1alpha1");
         let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
         let documents = cpcap::base::yaml::read(&header);
-        editor::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
+        schemas::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
     };
     configs
         .into_iter()
@@ -169,7 +169,7 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
         if let Err(error) = &output {
             assert!(
                 !decoded.accepts,
-                "{name}: the schema refuses what the decoder accepts: {error}\n{text}"
+                "{name}: the schema rejects what the decoder accepts: {error}\n{text}"
             );
             counts.1 += 1;
         }
@@ -205,7 +205,7 @@ fn recorded_objects() {
         counts = (counts.0 + all, counts.1 + rejected);
     }
     println!(
-        "recorded objects: {}, refused by both: {}",
+        "recorded objects: {}, rejected by both: {}",
         counts.0, counts.1
     );
     assert!(counts.0 > 1000 && counts.1 > 5, "{counts:?}");
@@ -239,7 +239,7 @@ fn schemas_agree_with_the_decoder_on_public_files() {
         counts = (counts.0 + all, counts.1 + rejected);
     }
     println!(
-        "objects of real files: {}, refused by both: {}",
+        "objects of real files: {}, rejected by both: {}",
         counts.0, counts.1
     );
     assert!(counts.0 > 20, "{counts:?}");
@@ -288,7 +288,7 @@ fn mutated_objects() {
         }
     }
     println!(
-        "mutated objects: {}, refused by both: {}",
+        "mutated objects: {}, rejected by both: {}",
         counts.0, counts.1
     );
     assert!(counts.0 > 2000 && counts.1 > 1000, "{counts:?}");
@@ -419,7 +419,7 @@ fn patterns_are_portable() {
 /// Compares the quantity pattern with the parser on all short strings and the recorded values.
 #[test]
 fn the_pattern_of_quantities_is_exact() {
-    let schema = editor::find("cloudprofile").unwrap();
+    let schema = schemas::find("cloudprofile").unwrap();
     let pattern = schema["$defs"]["v1beta1.MachineType"]["properties"]["cpu"]["pattern"].as_str();
     let pattern = Regex::new(pattern.unwrap()).unwrap();
     let mut texts = vec![String::new()];
@@ -482,7 +482,7 @@ fn manifests() {
 /// Schemas suggest the known values of an enumeration, and leave validation to `lint`.
 #[test]
 fn enum_values_are_suggested() {
-    let schema = editor::find("cloudprofile").unwrap();
+    let schema = schemas::find("cloudprofile").unwrap();
     let field = |item: &str, name: &str| schema["$defs"][item]["properties"][name].clone();
     let classification = field("v1beta1.ExpirableVersion", "classification");
     assert_eq!(

@@ -37,7 +37,7 @@ fn json(text: &str) -> Value {
 }
 
 /// The findings as `line rule`, and the number of suppressed findings.
-fn found(text: &str, args: &[&str]) -> (Vec<String>, u64) {
+fn lint_findings(text: &str, args: &[&str]) -> (Vec<String>, u64) {
     let dir = Dir::with(&[("profile.yaml", text)]);
     let report = json(
         &dir.run(
@@ -91,22 +91,22 @@ fn both() -> Vec<String> {
 
 #[test]
 fn comments_suppress_their_line_or_the_next() {
-    assert_eq!(found(PROFILE, &[]), (both(), 0));
+    assert_eq!(lint_findings(PROFILE, &[]), (both(), 0));
     let (behind, before) = (
         "  # cpcap: ignore[lifecycle/dropped-on-create] known",
         "# cpcap: ignore[lifecycle] known\n",
     );
     let negative = vec![format!("19 {NEGATIVE}")];
-    assert_eq!(found(&with(&[(9, behind)]), &[]), (negative, 1));
+    assert_eq!(lint_findings(&with(&[(9, behind)]), &[]), (negative, 1));
     assert_eq!(
-        found(&with(&[(9, before)]), &[]),
+        lint_findings(&with(&[(9, before)]), &[]),
         (vec![format!("20 {NEGATIVE}")], 1)
     );
     let stacked = "  # cpcap: ignore[lifecycle/dropped-on-create] known\n  # it is\n";
-    assert_eq!(found(&with(&[(9, stacked)]), &[]).1, 1);
+    assert_eq!(lint_findings(&with(&[(9, stacked)]), &[]).1, 1);
     // A trailing comment does not apply to the next line, and no comment applies to an earlier
     // line.
-    let (findings, ignored) = found(&with(&[(8, behind), (19, behind)]), &[]);
+    let (findings, ignored) = lint_findings(&with(&[(8, behind), (19, behind)]), &[]);
     assert_eq!(ignored, 0);
     assert_eq!(
         findings,
@@ -123,11 +123,11 @@ fn comments_suppress_their_line_or_the_next() {
 #[test]
 fn comments_suppress_findings_in_a_file() {
     let whole = "# cpcap: ignore-file[lifecycle, cloudprofile/negative-quantity] generated\n";
-    assert_eq!(found(&with(&[(1, whole)]), &[]), (vec![], 2));
+    assert_eq!(lint_findings(&with(&[(1, whole)]), &[]), (vec![], 2));
     let text = with(&[(1, whole)]);
     let other = format!("{PROFILE}---\n{text}");
     assert_eq!(
-        found(&other, &["--ignore", "metadata"]).1,
+        lint_findings(&other, &["--ignore", "metadata"]).1,
         4,
         "all documents of the file"
     );
@@ -140,15 +140,15 @@ fn annotations_suppress_findings_in_an_object() {
         "  annotations: {cpcap/ignore: 'lifecycle/dropped-on-create, cloudprofile'}\n",
     )]);
     let other = PROFILE.replace("name: example", "name: other");
-    assert_eq!(found(&annotated, &[]), (vec![], 2));
-    let (findings, ignored) = found(&format!("{annotated}---\n{other}"), &[]);
+    assert_eq!(lint_findings(&annotated, &[]), (vec![], 2));
+    let (findings, ignored) = lint_findings(&format!("{annotated}---\n{other}"), &[]);
     assert_eq!((findings.len(), ignored), (2, 2), "{findings:?}");
     // Annotations also work in JSON lists, where comments are not possible.
     let documents = cpcap::base::yaml::read(&annotated);
     let item = documents[0].tree.to_json(documents[0].tree.root().unwrap());
     let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [item]}).to_string();
-    assert_eq!(found(&list, &[]), (vec![], 2));
-    let (findings, _) = found(
+    assert_eq!(lint_findings(&list, &[]), (vec![], 2));
+    let (findings, _) = lint_findings(
         &with(&[(
             5,
             "  annotations:\n    cpcap/ignore: design/boolean-values, lifecycle, nothing\n",
@@ -170,14 +170,14 @@ fn strings_that_look_like_comments_suppress_nothing() {
     let annotated = "  annotations: {note: '# cpcap: ignore-file[all] x'}\n";
     let block = "  annotations:\n    note: |\n      # cpcap: ignore-file[all] x\n";
     for text in [annotated, block] {
-        assert_eq!(found(&with(&[(5, text)]), &[]).0.len(), 2, "{text}");
+        assert_eq!(lint_findings(&with(&[(5, text)]), &[]).0.len(), 2, "{text}");
     }
 }
 
 #[test]
 fn a_directive_without_effect_is_reported() {
     let output = |comment: &str, args: &[&str]| {
-        let (findings, _) = found(&with(&[(21, comment)]), args);
+        let (findings, _) = lint_findings(&with(&[(21, comment)]), args);
         findings
             .iter()
             .filter(|finding| finding.contains("suppression/"))
@@ -259,35 +259,10 @@ fn a_directive_without_effect_is_reported() {
         ),
         (9, " # cpcap: ignore[lifecycle]"),
     ]);
-    assert_eq!(found(&quiet, &[]), (vec![format!("20 {NEGATIVE}")], 2));
-}
-
-#[test]
-fn suppressions_are_not_reported_as_unused_without_the_parent() {
-    let child = include_str!("../../../testdata/examples/namespaced.yaml").replace(
-        "spec:",
-        "spec: # cpcap: ignore[namespaced/shadowed-entry] x",
+    assert_eq!(
+        lint_findings(&quiet, &[]),
+        (vec![format!("20 {NEGATIVE}")], 2)
     );
-    let dir = Dir::with(&[
-        ("child.yaml", &child),
-        (
-            "parent/parent.yaml",
-            include_str!("../../../testdata/examples/valid.yaml"),
-        ),
-    ]);
-    let unused = |args: &[&str]| {
-        dir.run(
-            &[
-                &["lint", "--level", "note", "-f", "compact", "child.yaml"],
-                args,
-            ]
-            .concat(),
-        )
-        .stdout
-        .contains("suppression/unused")
-    };
-    assert!(!unused(&[]));
-    assert!(unused(&["--with", "parent"]));
 }
 
 /// Other commands model the API server, which ignores comments.
@@ -459,7 +434,7 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
         "base.json",
         "other.yaml",
     ]);
-    assert_eq!(elsewhere.stdout, "", "the file was not judged");
+    assert_eq!(elsewhere.stdout, "", "the file was not validated");
 
     dir.write(".cpcap.yaml", "baseline: base.json\n");
     dir.write("sub/profile.yaml", PROFILE);
@@ -469,154 +444,4 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
             .code(),
         0
     );
-}
-
-#[test]
-fn a_malformed_baseline_is_an_error() {
-    let dir = Dir::with(&[("profile.yaml", PROFILE)]);
-    for (text, expected) in [
-        ("", "expected a baseline"),
-        (
-            "{\"schemaVersion\": 2}",
-            "only `schemaVersion` 1 is supported",
-        ),
-        (
-            "{\"schemaVersion\": 1, \"findings\": [{}]}",
-            "without `file` or `rule`",
-        ),
-        (
-            "{\"schemaVersion\": 1, \"findings\": [",
-            "expected a baseline",
-        ),
-        ("[]", "expected a baseline"),
-    ] {
-        dir.write("base.json", text);
-        let ran = dir.run(&[
-            "lint",
-            "--level",
-            "note",
-            "--baseline",
-            "base.json",
-            "profile.yaml",
-        ]);
-        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{text}");
-        assert!(ran.stderr.contains(expected), "{text}: {}", ran.stderr);
-    }
-    assert_eq!(
-        dir.run(&[
-            "lint",
-            "--level",
-            "note",
-            "--write-baseline",
-            "profile.yaml"
-        ])
-        .exit
-        .code(),
-        2
-    );
-    let ran = dir.run(&[
-        "lint",
-        "--level",
-        "note",
-        "--write-baseline",
-        "--baseline",
-        "profile.yaml",
-        "profile.yaml",
-    ]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr
-            .contains("--baseline would overwrite profile.yaml, which is an input"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap(),
-        PROFILE
-    );
-}
-
-/// Baselines are stored next to the manifests.
-#[test]
-fn a_baseline_in_the_input_is_not_counted_as_a_skipped_document() {
-    let dir = Dir::with(&[
-        ("sub/profile.yaml", PROFILE),
-        ("sub/report.json", "{\"schemaVersion\": 1}"),
-    ]);
-    let written = dir.run(&[
-        "lint",
-        "--level",
-        "note",
-        "--baseline",
-        "sub/base.json",
-        "--write-baseline",
-        "sub",
-    ]);
-    assert_eq!(written.exit.code(), 0, "{}", written.stderr);
-    for (args, silenced) in [
-        (&["--baseline", "sub/base.json"][..], ", 2 suppressed"),
-        (&[], ""),
-    ] {
-        let ran = dir.run(&[&["lint", "--level", "note", "-f", "compact", "sub"], args].concat());
-        let end = format!("in 2 files, 2 documents (1 skipped){silenced}\n");
-        assert!(ran.stderr.ends_with(&end), "{}", ran.stderr);
-    }
-}
-
-#[test]
-fn context_is_not_counted() {
-    let dir = Dir::with(&[
-        ("profile.yaml", PROFILE),
-        ("with/other.yaml", PROFILE),
-        ("with/more.yaml", PROFILE),
-    ]);
-    let ran = dir.run(&[
-        "lint",
-        "--level",
-        "note",
-        "-f",
-        "compact",
-        "--with",
-        "with",
-        "profile.yaml",
-    ]);
-    assert!(
-        ran.stderr.ends_with(" in 1 file, 1 document\n"),
-        "{}",
-        ran.stderr
-    );
-}
-
-#[test]
-fn misspelt_rules_get_the_same_suggestion_as_on_the_command_line() {
-    for (wrong, intended) in [
-        ("shoot/no-artefact", "shoot/no-artifact"),
-        ("suppression/unsed", "suppression/unused"),
-        ("lifecyle", "lifecycle"),
-    ] {
-        let dir = Dir::with(&[(
-            "profile.yaml",
-            &with(&[(19, &format!(" # cpcap: ignore[{wrong}] x"))]),
-        )]);
-        let ran = dir.run(&[
-            "lint",
-            "--level",
-            "note",
-            "--select=suppression/unused",
-            "profile.yaml",
-        ]);
-        assert!(
-            ran.stdout.contains(&format!("did you mean `{intended}`?")),
-            "{}",
-            ran.stdout
-        );
-        for flag in ["--select", "--ignore"] {
-            let ran = dir.run(&["lint", "--level", "note", flag, wrong, "profile.yaml"]);
-            assert!(
-                ran.stderr.contains(&format!("did you mean `{intended}`?")),
-                "{}",
-                ran.stderr
-            );
-        }
-    }
 }

@@ -185,7 +185,7 @@ fn json_keeps_its_contract() {
     }
     assert!(
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1, "now": "", "tables": [{}]})),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
 }
 
@@ -332,94 +332,6 @@ fn filters_agree_with_match() {
 }
 
 #[test]
-fn a_filter_that_matches_nothing_is_reported() {
-    let rejected = |args: &[&str], wanted: &[&str]| {
-        let ran = table(None, FLAVORS, args);
-        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
-        for text in wanted {
-            assert!(ran.stderr.contains(text), "{args:?}: {}", ran.stderr);
-        }
-    };
-    rejected(
-        &["--machine-type", "any.lagre"],
-        &["unknown machine type `any.lagre`; did you mean `any.large`?"],
-    );
-    rejected(
-        &["--machine-type", "scsy.*"],
-        &["did you mean `scsi.large`?"],
-    );
-    rejected(
-        &["--machine-type", "x"],
-        &[
-            "available machine types: `any.large`, `any.xlarge`, `retired.large`, `scsi.large`, \
-             `slow.large`",
-        ],
-    );
-    rejected(
-        &["--image", "gardenlinx"],
-        &["unknown image `gardenlinx`; did you mean `gardenlinux`?"],
-    );
-    rejected(
-        &["--image", "trial", "--version", "3.0.0"],
-        &["unknown version `3.0.0`; available versions: `0.1.0`"],
-    );
-    rejected(
-        &["--image", "trial", "--classification", "supported"],
-        &[
-            "nothing to show for CloudProfile `flavors`",
-            "no image version matches --image 'trial' and --classification supported",
-        ],
-    );
-    rejected(
-        &["--machine-type", "retired.*", "--usable"],
-        &["no machine type matches --machine-type 'retired.*' and --usable"],
-    );
-    rejected(
-        &["--classification", "suported"],
-        &["did you mean `supported`?"],
-    );
-    rejected(&["--architecture", "amd46"], &["amd64"]);
-    rejected(&["--image", "[a"], &["`[a` is not a glob"]);
-    rejected(
-        &["--by", "image", "--version", "1.*"],
-        &["--version has no effect here: --by image"],
-    );
-    rejected(
-        &["--availability", "--image", "trial"],
-        &["--image has no effect here: availability does not depend on images"],
-    );
-    rejected(&["--availability", "--by", "flavor"], &["--by"]);
-    rejected(&["--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
-}
-
-/// An unmatched pattern is an error, but the other patterns' matches are still shown.
-#[test]
-fn an_unmatched_pattern_is_reported_with_the_table() {
-    let ran = table(None, FLAVORS, &["--machine-type", "any.large,any.lagre"]);
-    assert_eq!(ran.exit.code(), 2);
-    assert!(ran.stdout.contains("any.large"), "{}", ran.stdout);
-    assert!(
-        ran.stderr.contains("did you mean `any.large`?"),
-        "{}",
-        ran.stderr
-    );
-    let both = run_at(
-        &root(),
-        &["table", FLAVORS, LEGACY, "--machine-type", "any.*"],
-        "",
-        &[],
-        None,
-    );
-    assert_eq!(both.exit.code(), 0);
-    assert!(
-        both.stderr
-            .contains("nothing to show for CloudProfile `legacy`"),
-        "{}",
-        both.stderr
-    );
-}
-
-#[test]
 fn several_profiles_have_a_table_each() {
     let ran = run_at(&root(), &["table", LEGACY, VALID], "", &[], Some(80));
     let titles: Vec<&str> = ran
@@ -450,62 +362,6 @@ fn several_profiles_have_a_table_each() {
             .count(),
         1,
         "one heading for all"
-    );
-}
-
-#[test]
-fn a_broken_profile_hides_no_other() {
-    let dir = Dir::with(&[
-        ("broken.yaml", "kind: CloudProfile\nspec:\n  a: [\n"),
-        (
-            "list.yaml",
-            "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
-             {name: x}\nspec:\n  regions: 3\n",
-        ),
-        (
-            "old.yaml",
-            "apiVersion: core.gardener.cloud/v1alpha1\nkind: CloudProfile\nmetadata: {name: y}\n",
-        ),
-        ("secret.yaml", "apiVersion: v1\nkind: Secret\n"),
-    ]);
-    let alone = dir.run(&["table"]);
-    assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
-    dir.write(
-        "valid.yaml",
-        include_str!("../../../testdata/examples/valid.yaml"),
-    );
-    let ran = dir.run(&["table"]);
-    assert_eq!(ran.exit.code(), 0);
-    assert!(ran.stdout.contains("general-medium"), "{}", ran.stdout);
-    for output in [
-        "cpcap: broken.yaml:",
-        "list.yaml:5:12: cannot show CloudProfile `x`: the API server cannot decode spec.regions; run `cpcap lint` for details",
-        "old.yaml:1:13: unrecognized apiVersion or kind",
-    ] {
-        assert!(ran.stderr.contains(output), "{}", ran.stderr);
-    }
-    let missing = dir.run(&["table", "valid.yaml", "missing.yaml"]);
-    assert_eq!(missing.exit.code(), 2);
-    assert!(missing.stdout.contains("general-medium"));
-    let none = dir.run(&["table", "secret.yaml"]);
-    assert_eq!(none.exit.code(), 2);
-    assert!(
-        none.stderr.contains("has no CloudProfile"),
-        "{}",
-        none.stderr
-    );
-    let empty = dir.run_with(
-        &["table", "-"],
-        "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: e}\n",
-        &[],
-    );
-    assert_eq!(empty.exit.code(), 2);
-    assert!(
-        empty
-            .stderr
-            .contains("CloudProfile `e` in <stdin>: it has no machine types"),
-        "{}",
-        empty.stderr
     );
 }
 

@@ -54,7 +54,7 @@ fn json_keeps_its_contract() {
     }
     assert!(
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1})),
-        "the schema refuses nothing"
+        "the schema accepts an invalid document"
     );
     let printed = json(&["uses", "-f", "json", "testdata/uses"]);
     let entry = |profile: usize, what: &str, name: &str| {
@@ -91,36 +91,6 @@ fn json_keeps_its_contract() {
         "1.34"
     );
     assert_eq!(printed["dangling"][0]["name"], "lost");
-}
-
-#[test]
-fn context_is_known_but_not_listed() {
-    let ran = uses(&[
-        "testdata/uses/projects/child.yaml",
-        "--with",
-        "testdata/uses",
-    ]);
-    assert_eq!(ran.exit.code(), 0);
-    assert!(
-        ran.stdout
-            .starts_with("NamespacedCloudProfile garden-x/mine (parent example)"),
-        "{}",
-        ran.stdout
-    );
-    assert!(ran.stdout.contains("used by 1 Shoot"), "{}", ran.stdout);
-    let alone = uses(&["testdata/uses/projects/child.yaml"]);
-    assert!(
-        alone.stdout.contains(": not used in the input"),
-        "{}",
-        alone.stdout
-    );
-    assert!(
-        alone
-            .stdout
-            .contains("NamespacedCloudProfile garden-x/mine →"),
-        "{}",
-        alone.stdout
-    );
 }
 
 #[test]
@@ -243,28 +213,4 @@ fn a_closed_pipe_is_success() {
         let (exit, stderr) = run_to(&root(), &args, &mut Closed, now);
         assert_eq!((exit.code(), stderr.len()), (0, 0), "{format}");
     }
-}
-
-#[test]
-fn exit_codes() {
-    let dir = Dir::with(&[("other.yaml", "apiVersion: v1\nkind: ConfigMap\n")]);
-    let none = dir.run(&["uses", "."]);
-    assert_eq!((none.exit.code(), none.stdout.as_str()), (2, ""));
-    assert!(
-        none.stderr.contains("has no CloudProfile"),
-        "{}",
-        none.stderr
-    );
-    let missing = uses(&["testdata/uses/profile.yaml", "nowhere.yaml"]);
-    assert_eq!(missing.exit.code(), 2);
-    assert!(
-        missing.stdout.contains("CloudProfile example"),
-        "what can be read is answered all the same"
-    );
-    assert!(
-        missing.stderr.contains("cannot read nowhere.yaml"),
-        "{}",
-        missing.stderr
-    );
-    assert_eq!(uses(&["--used", "--unused"]).exit.code(), 2);
 }

@@ -99,15 +99,15 @@ fn text(value: &Value) -> String {
 /// Returns the rule of each finding in a line-based format, and whether it is an error.
 fn listed(output: &str, pattern: &str) -> Vec<(String, bool)> {
     let pattern = Regex::new(pattern).unwrap();
-    let found = pattern.captures_iter(output);
-    sorted(found.map(|found| (found["rule"].to_owned(), &found["level"] == "error")))
+    let finding = pattern.captures_iter(output);
+    sorted(finding.map(|finding| (finding["rule"].to_owned(), &finding["level"] == "error")))
 }
 
 fn assert_same_annotations(findings: &[Value], read: &dyn Fn(&str) -> String, context: &str) {
     let expected = sorted(
         findings
             .iter()
-            .map(|found| (text(&found["rule"]), found["fails"] == true)),
+            .map(|finding| (text(&finding["rule"]), finding["fails"] == true)),
     );
     let sarif: Value = serde_json::from_str(&read("sarif")).unwrap();
     let results = sarif["runs"][0]["results"].as_array().unwrap().iter();
@@ -140,13 +140,18 @@ fn assert_same_annotations(findings: &[Value], read: &dyn Fn(&str) -> String, co
 fn assert_same_report(findings: &[Value], report: &str, context: &str) {
     let report = report.split_whitespace().collect::<Vec<_>>().join(" ");
     let failing = |category| {
-        let is_failing = |found: &&Value| found["category"] == category && found["fails"] == true;
+        let is_failing =
+            |finding: &&Value| finding["category"] == category && finding["fails"] == true;
         findings.iter().filter(is_failing).count()
     };
-    let headline = Regex::new(r"Failed: (?:(\d+) errors?(?:,| and)? ?)?(?:(\d+) risks? to \d+ running Shoots?(?: and )?)?(?:(\d+) item)?").unwrap();
-    let counts = headline.captures(&report).map_or([0; 3], |found| {
+    let headline = Regex::new(concat!(
+        r"Failed: (?:(\d+) errors?(?:,| and)? ?)?",
+        r"(?:(\d+) risks? to \d+ running Shoots?(?: and )?)?(?:(\d+) item)?"
+    ))
+    .unwrap();
+    let counts = headline.captures(&report).map_or([0; 3], |finding| {
         [1, 2, 3].map(|group| {
-            found
+            finding
                 .get(group)
                 .map_or(0, |count| count.as_str().parse().unwrap())
         })
@@ -159,15 +164,15 @@ fn assert_same_report(findings: &[Value], report: &str, context: &str) {
 
     let mut names = Vec::new();
     let label = Regex::new(r" (?:rule: (\S+/[\w-]+)|risk: (\w+(?:, \w+)*))").unwrap();
-    for found in label.captures_iter(&report) {
-        let list = found.get(1).or(found.get(2)).unwrap().as_str();
+    for finding in label.captures_iter(&report) {
+        let list = finding.get(1).or(finding.get(2)).unwrap().as_str();
         names.extend(list.split(", ").map(str::to_owned));
     }
-    let expected = findings.iter().filter_map(|found| {
-        let rule = found["rule"]
+    let expected = findings.iter().filter_map(|finding| {
+        let rule = finding["rule"]
             .as_str()
             .filter(|rule| !rule.starts_with("check/"));
-        found["risk"].as_str().or(rule).map(str::to_owned)
+        finding["risk"].as_str().or(rule).map(str::to_owned)
     });
     assert_eq!(
         sorted(names.into_iter()),
@@ -185,9 +190,12 @@ fn page_text(page: &str) -> String {
 /// Returns the affected Shoots by the category and name of their risk.
 fn risks(findings: &[Value]) -> BTreeMap<(String, String), BTreeSet<String>> {
     let mut risks: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for found in findings.iter().filter(|found| found["risk"].is_string()) {
-        let shoots = found["shoots"].as_array().into_iter().flatten().map(text);
-        let key = (text(&found["category"]), text(&found["risk"]));
+    for finding in findings
+        .iter()
+        .filter(|finding| finding["risk"].is_string())
+    {
+        let shoots = finding["shoots"].as_array().into_iter().flatten().map(text);
+        let key = (text(&finding["category"]), text(&finding["risk"]));
         risks.entry(key).or_default().extend(shoots);
     }
     risks
@@ -210,9 +218,9 @@ fn formats_and_commands_agree() {
         let read = |format: &str| std::fs::read_to_string(out.path().join(format)).expect(&context);
         let json: Value = serde_json::from_str(&read("json")).unwrap();
         let findings = json["findings"].as_array().unwrap();
-        categories.extend(findings.iter().map(|found| text(&found["category"])));
+        categories.extend(findings.iter().map(|finding| text(&finding["category"])));
 
-        let fails = findings.iter().any(|found| found["fails"] == true);
+        let fails = findings.iter().any(|finding| finding["fails"] == true);
         assert_eq!(ran.exit.code(), u8::from(fails), "{context}");
         assert_eq!(json["verdict"] != "passed", fails, "{context}");
         assert_same_annotations(findings, &read, &context);

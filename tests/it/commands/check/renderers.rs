@@ -77,7 +77,13 @@ fn helm_gets_a_fixed_argument_list() {
             "`../a.yaml` is absolute or outside the repository",
         ),
     ] {
-        dir.write(".cpcap.yaml", format!("landscapes:\n- name: live\n  sources:\n  - helm: {{chart: --chart, values: ['{values}'], kube-version: 1.33.0, api-versions: [example.com/v1]}}\n"));
+        dir.write(
+            ".cpcap.yaml",
+            format!(
+                "landscapes:\n- name: live\n  sources:\n  - helm: {{chart: --chart, \
+        values: ['{values}'], kube-version: 1.33.0, api-versions: [example.com/v1]}}\n"
+            ),
+        );
         assert_eq!(load_error(&dir, ("helm", PRINT_ARGUMENTS), &[]), expected);
     }
 }
@@ -146,7 +152,8 @@ fn files_outside_the_repository_are_never_passed_to_a_renderer() {
     symlink(file, dir.path().join("live/link.yaml")).unwrap();
     assert_eq!(
         load_error(&dir, mock, &[]),
-        "cannot read live/link.yaml: the symbolic link is broken or leaves the repository; link to \
+        "cannot read live/link.yaml: \
+        the symbolic link is broken or leaves the repository; link to \
          a file in the repository"
     );
 }

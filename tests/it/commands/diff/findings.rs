@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, refused};
 use crate::common::{Dir, formats_but};
-use serde_json::{Value, json as value};
+use serde_json::{Value, json};
 
 fn report(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
@@ -136,7 +136,7 @@ fn unreadable_documents_are_reported_and_not_compared() {
                 &findings["refused"],
                 &findings["exitCode"]
             ),
-            (&value!([]), &value!([]), &value!(2))
+            (&json!([]), &json!([]), &json!(2))
         );
     }
 }
@@ -158,7 +158,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     let objects = findings["objects"].as_array().unwrap();
     assert_eq!(
         (objects.len(), &objects[0]["kind"]),
-        (1, &value!("Shoot")),
+        (1, &json!("Shoot")),
         "{findings:#}"
     );
     assert!(
@@ -334,7 +334,7 @@ fn denied_impacts_are_listed_in_the_heading() {
         report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!(
         (&findings["denied"], &findings["exitCode"]),
-        (&value!(["flavor"]), &value!(1))
+        (&json!(["flavor"]), &json!(1))
     );
     let other = diff(
         PROFILE,
@@ -459,7 +459,7 @@ fn lint_settings_apply_to_diff() {
             findings["objects"].as_array().unwrap().len(),
             &findings["unchecked"]
         ),
-        (1, &value!([])),
+        (1, &json!([])),
         "{findings:#}"
     );
     assert!(
@@ -473,7 +473,7 @@ fn lint_settings_apply_to_diff() {
                 .as_array()
                 .unwrap()
                 .iter()
-                .all(|of| of["name"] != "draft")
+                .all(|object| object["name"] != "draft")
     );
     let missing = dir.run(&["diff", "--git", "HEAD~1..HEAD", "nosuchpath"]);
     assert!(

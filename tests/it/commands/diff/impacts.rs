@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::common::Dir;
 use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, refused, without};
-use serde_json::{Value, json as value};
+use serde_json::{Value, json};
 
 /// The causes of an impact, for comparing.
 fn causes(impact: &Value) -> Vec<&str> {
@@ -41,7 +41,9 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
         .replace(
             "  - {name: m5.large",
             "  - \
-             {name: own.large, cpu: \"4\", gpu: \"0\", memory: 8Gi, storage: {class: standard, type: default, size: 50Gi}, capabilities: {architecture: [amd64]}}\n  - {name: m5.large",
+             {name: own.large, cpu: \"4\", gpu: \"0\", memory: 8Gi, \
+        storage: {class: standard, type: default, size: 50Gi}, \
+        capabilities: {architecture: [amd64]}}\n  - {name: m5.large",
         )
         .replace(
             "    - version: 1877.2.0\n      cri: [{name: containerd}]\n",
@@ -115,7 +117,8 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
         "  kubernetes: \
          {versions: [{version: 1.32.5, expirationDate: \"2030-01-01T00:00:00Z\"}]}\n  \
          machineImages: \
-         [{name: gardenlinux, versions: [{version: 1592.9.0, expirationDate: \"2030-01-01T00:00:00Z\"}]}]\n",
+         [{name: gardenlinux, versions: [{version: 1592.9.0, \
+        expirationDate: \"2030-01-01T00:00:00Z\"}]}]\n",
     );
     let types = child(
         "garden-b",
@@ -138,7 +141,7 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
     assert!(
         refused(&image, "change/removed-in-use")
             .iter()
-            .any(|of| of["message"].as_str().unwrap().contains("garden-a/x"))
+            .any(|entry| entry["message"].as_str().unwrap().contains("garden-a/x"))
     );
     let boot = PROFILE
         .replace("[uefi, bios]", "[uefi]")
@@ -236,8 +239,8 @@ fn shoot_changes_are_reported_per_pool() {
     assert_eq!(
         (pool("added"), pool("removed")),
         (
-            (value!("workerPool"), value!("red")),
-            (value!("workerPool"), value!("green"))
+            (json!("workerPool"), json!("red")),
+            (json!("workerPool"), json!("green"))
         )
     );
     assert_eq!(
@@ -247,11 +250,11 @@ fn shoot_changes_are_reported_per_pool() {
     let artifact = one(&report, "artifact");
     assert_eq!(
         artifact["imageVersions"][0]["artifacts"],
-        value!([{"region": "eu", "before": "ami ami-3", "after": "ami ami-2"}])
+        json!([{"region": "eu", "before": "ami ami-3", "after": "ami ami-2"}])
     );
     assert_eq!(
         (causes(artifact), artifact["regions"].clone()),
-        (vec!["changedShoot"], value!(["eu"]))
+        (vec!["changedShoot"], json!(["eu"]))
     );
     assert_eq!(
         (
@@ -267,7 +270,8 @@ fn shoot_changes_are_reported_per_pool() {
     );
     assert!(
         text.contains(
-            "~ worker pool blue: provider image changed for m4.large with gardenlinux 1877.2.0 in eu: ami-3"
+            "~ worker pool blue: \
+        provider image changed for m4.large with gardenlinux 1877.2.0 in eu: ami-3"
         ),
         "{text}"
     );
@@ -341,7 +345,7 @@ fn added_and_removed_shoots_are_not_affected() {
         (format!("{PROFILE}---\n{SHOOT}"), turned.clone()),
     ] {
         let report = json(&old, &new, &[]);
-        assert_eq!(one(&report, "flavor")["pools"], value!([]));
+        assert_eq!(one(&report, "flavor")["pools"], json!([]));
     }
 }
 
@@ -410,7 +414,7 @@ fn pools_are_compared_after_defaulting() {
     );
     assert_eq!(
         one(&report, "flavor")["pools"],
-        value!([{"namespace": "garden-shop", "shoot": "web", "pool": "green", "file": "shoot.yaml"}])
+        json!([{"namespace": "garden-shop", "shoot": "web", "pool": "green", "file": "shoot.yaml"}])
     );
     let report = json(
         PROFILE,
@@ -452,12 +456,12 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     let dead_ends = one(&report, "stuck");
     assert_eq!(
         (&dead_ends["name"], &dead_ends["kubernetes"]),
-        (&value!("gardenlinux 1592.9.0"), &value!(["1.32.5"])),
+        (&json!("gardenlinux 1592.9.0"), &json!(["1.32.5"])),
         "{report:#}"
     );
     assert_eq!(
         dead_ends["pools"],
-        value!([{"namespace": "garden-shop", "shoot": "web", "pool": "blue", "file": "s.yaml"}])
+        json!([{"namespace": "garden-shop", "shoot": "web", "pool": "blue", "file": "s.yaml"}])
     );
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
     assert!(
@@ -469,7 +473,7 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     assert_eq!(
         one(&json(&ends, &kubelet, &[("s.yaml", &newer)]), "stuck")["pools"],
-        value!([])
+        json!([])
     );
     // Losing the in-place upgrade path does not affect pools with rolling updates.
     let later = ends.replace(
@@ -484,7 +488,7 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
             &dead_ends["kubernetes"],
             &dead_ends["pools"]
         ),
-        (&value!(true), &Value::Null, &value!([])),
+        (&json!(true), &Value::Null, &json!([])),
         "{report:#}"
     );
 }
@@ -606,7 +610,7 @@ fn a_changed_default_reports_the_correct_cause() {
         !defaults.is_empty()
             && defaults
                 .iter()
-                .all(|of| causes(of) == ["changedMachineType"]),
+                .all(|entry| causes(entry) == ["changedMachineType"]),
         "{report:#}"
     );
 }
@@ -662,7 +666,7 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
     );
     assert_eq!(
         of_kind(&report, "stuck")[1]["machineTypes"],
-        value!(["m4.large", "m5.large"])
+        json!(["m4.large", "m5.large"])
     );
     // Reverting the change restores the upgrade path.
     let back = json(&removed, &dated, &[]);
@@ -726,12 +730,13 @@ fn harmless_reordering_is_reported_in_one_line() {
         );
     let turned = alone.replace("values: [uefi, bios]", "values: [bios, uefi]");
     let report = json(&alone, &turned, &[]);
-    assert_eq!(report["counts"], value!({"vocabulary": 1}));
+    assert_eq!(report["counts"], json!({"vocabulary": 1}));
     let text = diff(&alone, &turned, &[], &[]).stdout;
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:12:11) effect: none at present"
+            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:12:11) effect: \
+        none at present"
         ),
         "{text}"
     );
@@ -743,7 +748,7 @@ fn harmless_reordering_is_reported_in_one_line() {
     );
     assert_eq!(
         one(&report, "vocabulary")["machineTypes"],
-        value!(["m5.large"])
+        json!(["m5.large"])
     );
     // A reordering and an added value are separate impacts.
     let more = json(
@@ -835,7 +840,7 @@ fn lint_pairs_with_the_only_stored_object_and_reports_it() {
     assert_eq!(
         ran.exit.code(),
         0,
-        "directories hold what comes and goes: {}",
+        "objects in directories are paired by name: {}",
         ran.stdout
     );
 }
@@ -878,11 +883,11 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
     let report = json(&allowing, PROFILE, &with);
     let (setting, removed) = (one(&report, "changed"), one(&report, "removed"));
     assert_eq!(
-        ["list", "name", "before", "after"].map(|of| setting[of].as_str().unwrap()),
+        ["list", "name", "before", "after"].map(|entry| setting[entry].as_str().unwrap()),
         ["setting", "allowZonePinning", "true", "false"]
     );
     assert_eq!(
-        ["list", "name"].map(|of| removed[of].as_str().unwrap()),
+        ["list", "name"].map(|entry| removed[entry].as_str().unwrap()),
         ["accessRestriction", "eu eu-only"]
     );
     for impact in [setting, removed] {
@@ -976,9 +981,9 @@ fn pools_without_a_version_may_use_a_removed_version() {
         let report = json(PROFILE, less, &[("shoot.yaml", &shoot)]);
         assert_eq!(report["verdict"], verdict, "{report:#}");
         if verdict == "notKnown" {
-            let why = &report["notKnown"][0];
-            assert_eq!(why["reason"], "unnamedVersions");
-            let message = why["message"].as_str().unwrap();
+            let unknown = &report["notKnown"][0];
+            assert_eq!(unknown["reason"], "unnamedVersions");
+            let message = unknown["message"].as_str().unwrap();
             assert!(
                 message.contains("removes version 1592.9.0 of image gardenlinux")
                     && message.contains("2 worker pools whose exact version is unknown"),

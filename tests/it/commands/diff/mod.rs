@@ -42,7 +42,7 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
     assert_eq!(rejections.len(), 2);
     assert_eq!(
         report["refused"][0]["rule"], "change/removed-in-use",
-        "who must move first comes first"
+        "entries in use are listed first"
     );
     assert!(
         rejections[0]["message"]
@@ -54,7 +54,7 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|refusal| refusal["place"]["file"].as_str().unwrap())
+        .map(|related| related["place"]["file"].as_str().unwrap())
         .collect();
     assert_eq!(places, ["old.yaml", "shoot.yaml"]);
     assert_eq!(
@@ -292,8 +292,8 @@ fn a_changed_default_is_reported() {
     assert!(
         defaults
             .iter()
-            .any(|of| of["before"] == "gardenlinux 1877.2.0"
-                && of["after"] == "gardenlinux 1900.1.0"),
+            .any(|impact| impact["before"] == "gardenlinux 1877.2.0"
+                && impact["after"] == "gardenlinux 1900.1.0"),
         "{report}"
     );
 }
@@ -523,10 +523,10 @@ fn a_revision_is_compared_with_the_work_tree() {
     );
     dir.write(".gitignore", "drafts/\n");
     assert_eq!(findings(&["HEAD"]), is(0, &[]), "ignored");
-    let gone = |path: &str| std::fs::remove_file(dir.path().join(path)).unwrap();
-    gone("new/other.yaml");
+    let remove = |path: &str| std::fs::remove_file(dir.path().join(path)).unwrap();
+    remove("new/other.yaml");
     assert_eq!(findings(&["HEAD"]), is(0, &["HEAD:new/other.yaml removed"]));
-    gone("profiles/aws.yaml");
+    remove("profiles/aws.yaml");
     let (code, removed) = findings(&["HEAD"]);
     assert_eq!((code, removed.len()), (1, 2), "{removed:?}");
     git(&dir, &["rm", "-q", "-r", "--cached", "new", "profiles"]);

@@ -2,7 +2,7 @@
 
 use crate::common::Dir;
 use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, without};
-use serde_json::{Value, json as value};
+use serde_json::{Value, json};
 
 /// Generates Shoots with one worker pool per machine type.
 fn shoots(number: usize, types: &[&str], version: &str, region: &str) -> String {
@@ -73,7 +73,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
     let with = [("shoots.yaml", all.as_str())];
     let report = json(PROFILE, &removed, &with);
     let impossible = one(&report, "impossible");
-    assert_eq!(impossible["machineTypes"], value!(["m4.large", "m5.large"]));
+    assert_eq!(impossible["machineTypes"], json!(["m4.large", "m5.large"]));
     let named = pools(impossible);
     assert_eq!(
         (named.len(), &named[..3], named[21].as_str()),
@@ -91,7 +91,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
     );
     assert_eq!(
         report["concerned"],
-        value!({"shoots": 11, "workerPools": 22})
+        json!({"shoots": 11, "workerPools": 22})
     );
 
     let findings = text(PROFILE, &removed, &with, &[]);
@@ -147,7 +147,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
             })
             .collect()
     };
-    let item = |number| (value!("machineType"), value!("m4.large"), number);
+    let item = |number| (json!("machineType"), json!("m4.large"), number);
     assert_eq!(names("impossible"), [item(5)]);
     // Pools that previously had an update target, and pools that did not.
     assert_eq!(names("maintenance"), [item(3), item(2)]);
@@ -233,12 +233,15 @@ fn provider_image_changes_from_a_flavor_switch_are_one_impact() {
     let new = old.replace("values: [uefi, bios]", "values: [bios, uefi]");
     let report = json(&old, &new, &[]);
     let artifact = one(&report, "artifact");
-    assert_eq!(artifact["regions"], value!(["eu", "us"]));
+    assert_eq!(artifact["regions"], json!(["eu", "us"]));
     let versions = artifact["imageVersions"].as_array().unwrap();
     assert_eq!(versions.len(), 12);
     assert_eq!(
-        versions.iter().find(|of| of["version"] == "1.7.0").unwrap()["artifacts"],
-        value!([
+        versions
+            .iter()
+            .find(|version| version["version"] == "1.7.0")
+            .unwrap()["artifacts"],
+        json!([
             {"region": "eu", "before": "ami ami-7-eu-uefi", "after": "ami ami-7-eu-bios"},
             {"region": "us", "before": "ami ami-7-us-uefi", "after": "ami ami-7-us-bios"},
         ])
@@ -274,11 +277,11 @@ fn provider_config_changes_are_one_impact_per_version() {
             artifacts[0]["regions"].clone(),
             artifacts[1]["regions"].clone()
         ),
-        (value!(["eu", "us"]), value!(["us"]))
+        (json!(["eu", "us"]), json!(["us"]))
     );
     assert_eq!(
         artifacts[1]["pools"],
-        value!([]),
+        json!([]),
         "the Shoot is in another region"
     );
     let here = shoots(1, &["m4"], "1.3.0", "us");
@@ -337,7 +340,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         assert!(
             impacts
                 .iter()
-                .all(|impact| impact["machineTypes"] == value!(["own.large"])),
+                .all(|impact| impact["machineTypes"] == json!(["own.large"])),
             "only what is its own: {child:#}"
         );
     }
@@ -373,7 +376,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
             )
         })
         .collect();
-    let (own, parent) = (value!(["own.large"]), value!(["m5.large"]));
+    let (own, parent) = (json!(["own.large"]), json!(["m5.large"]));
     assert_eq!(
         findings,
         [
@@ -384,14 +387,17 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
     );
     assert_eq!(
         one(&report, "vocabulary")["machineTypes"],
-        value!(["m5.large", "own.large"]),
-        "whomever it concerns"
+        json!(["m5.large", "own.large"]),
+        "all affected machine types are listed"
     );
 
     // The same applies to removed and added artifacts.
     let at = PROFILE.rfind("      - version: 1592.9.0\n").unwrap();
-    let lost = &PROFILE[..at];
-    for (old, new, kind) in [(PROFILE, lost, "noArtifact"), (lost, PROFILE, "artifact")] {
+    let truncated = &PROFILE[..at];
+    for (old, new, kind) in [
+        (PROFILE, truncated, "noArtifact"),
+        (truncated, PROFILE, "artifact"),
+    ] {
         let report = json(old, new, &[("all.yaml", &all)]);
         let findings = of_kind(&report, kind);
         let types: Vec<&Value> = findings
@@ -400,7 +406,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
             .collect();
         assert_eq!(
             types,
-            [&value!(["m4.large", "m5.large"]), &own, &own],
+            [&json!(["m4.large", "m5.large"]), &own, &own],
             "{kind}: {report:#}"
         );
     }
@@ -428,7 +434,7 @@ fn machine_types_with_the_same_flavor_change_are_one_impact() {
     );
     assert_eq!(
         one(&report, "flavor")["machineTypes"],
-        value!(["m5.large", "m6.large"])
+        json!(["m5.large", "m6.large"])
     );
 }
 
@@ -542,8 +548,8 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
     assert!(shown(&["--expand", "--max-impacts", "7"]).0 < 7);
     assert_eq!(
         json(PROFILE, &new, &[])["counts"]["added"],
-        value!(3000),
-        "for machines everything"
+        json!(3000),
+        "JSON is not truncated"
     );
 }
 
@@ -599,7 +605,7 @@ fn pools_count_for_their_own_shoots_only() {
             &new,
             &[("shoots.yaml", &format!("{here}{elsewhere}"))]
         )["concerned"],
-        value!({"shoots": 6, "workerPools": 3})
+        json!({"shoots": 6, "workerPools": 3})
     );
     // Whole Shoots are not counted as worker pools.
     let findings = findings(&format!("{here}{elsewhere}"));

@@ -3,7 +3,7 @@
 
 use crate::common::Dir;
 use crate::common::diff::{PROFILE, SHOOT, diff, json, of_kind};
-use serde_json::{Value, json as value};
+use serde_json::{Value, json};
 
 /// The profile, extended with a second region, volume types and other pool settings.
 fn profile() -> String {
@@ -49,7 +49,7 @@ fn changed(from: &str, to: &str) -> (String, String) {
 fn report(from: &str, to: &str) -> Value {
     let (old, new) = changed(from, to);
     let report = json(&old, &new, &[("shoot.yaml", &shoot())]);
-    assert_eq!(report["refused"], value!([]));
+    assert_eq!(report["refused"], json!([]));
     report
 }
 
@@ -79,7 +79,7 @@ fn pools(impact: &Value) -> Vec<&str> {
 }
 
 /// An impact's cause, list, entry name and rejected operations.
-fn told(impact: &Value) -> [&str; 4] {
+fn summarize_impact(impact: &Value) -> [&str; 4] {
     let text = |item: &str| impact[item].as_str().unwrap_or_default();
     [
         impact["causes"][0].as_str().unwrap(),
@@ -105,7 +105,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
     let report = report("{name: m5.large,", "{name: m5.large, usable: false,");
     let impact = one(&report, "impossible");
     assert_eq!(
-        told(impact),
+        summarize_impact(impact),
         ["notUsable", "machineType", "m5.large", "newPools"]
     );
     assert_eq!(pools(impact), ["blue", "green"]);
@@ -116,11 +116,11 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
     );
     assert!(
         of_kind(&report, "changed").is_empty(),
-        "that is told already"
+        "the change is already reported"
     );
     let volume = self::report("{name: gp2,", "{name: gp2, usable: false,");
     assert_eq!(
-        told(one(&volume, "impossible")),
+        summarize_impact(one(&volume, "impossible")),
         ["notUsable", "volumeType", "gp2", "newPools"]
     );
     let with = shoot();
@@ -144,7 +144,7 @@ fn removed_or_restricted_zones_list_their_pools() {
     let report = report("[{name: eu-a}, ", "[");
     let impact = one(&report, "impossible");
     assert_eq!(
-        (told(impact), pools(impact)),
+        (summarize_impact(impact), pools(impact)),
         (
             ["removedZone", "zone", "eu eu-a", "newPools"],
             vec!["blue", "green"]
@@ -161,7 +161,7 @@ fn removed_or_restricted_zones_list_their_pools() {
     let report = self::report("{name: eu-a}", lacks);
     let impact = one(&report, "impossible");
     assert_eq!(
-        (told(impact), pools(impact)),
+        (summarize_impact(impact), pools(impact)),
         (
             ["unavailableInZone", "zone", "eu eu-a", "newPools"],
             vec!["blue", "green"]
@@ -169,11 +169,11 @@ fn removed_or_restricted_zones_list_their_pools() {
     );
     assert_eq!(
         (&impact["machineTypes"], &impact["volumeTypes"]),
-        (&value!(["m5.large"]), &value!(["gp2"]))
+        (&json!(["m5.large"]), &json!(["gp2"]))
     );
     assert_eq!(
         one(&report, "changed")["machineTypes"],
-        value!(["m4.large", "m5.large"]),
+        json!(["m4.large", "m5.large"]),
         "another type, which nobody has there"
     );
 }
@@ -198,12 +198,12 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
     let report = report("minSize: 20Gi", "minSize: 100Gi");
     let impact = one(&report, "impossible");
     assert_eq!(
-        (told(impact), pools(impact).len()),
+        (summarize_impact(impact), pools(impact).len()),
         (["minimumVolumeSize", "volumeType", "gp2", "everyUpdate"], 2)
     );
     assert_eq!(
         (&impact["before"], &impact["after"]),
-        (&value!("minSize 20Gi"), &value!("minSize 100Gi"))
+        (&json!("minSize 20Gi"), &json!("minSize 100Gi"))
     );
     let with = shoot();
     let findings = text("minSize: 20Gi", "minSize: 100Gi", &[("shoot.yaml", &with)]);
@@ -230,7 +230,7 @@ fn an_unsatisfied_kubelet_constraint_blocks_all_updates() {
     let report = report(from, to);
     let impact = one(&report, "impossible");
     assert_eq!(
-        told(impact),
+        summarize_impact(impact),
         [
             "kubeletConstraint",
             "imageVersion",
@@ -253,7 +253,7 @@ fn shrinking_a_machine_type_below_the_reserved_resources_blocks_pools() {
     let report = report("{name: m5.large, cpu: \"2\"", "{name: m5.large, cpu: 500m");
     let impact = one(&report, "impossible");
     assert_eq!(
-        (told(impact), pools(impact)),
+        (summarize_impact(impact), pools(impact)),
         (
             [
                 "reservedResources",
@@ -267,7 +267,7 @@ fn shrinking_a_machine_type_below_the_reserved_resources_blocks_pools() {
     let change = one(&report, "changed");
     assert_eq!(
         (&change["before"], &change["after"], pools(change).len()),
-        (&value!("cpu 2"), &value!("cpu 500m"), 2)
+        (&json!("cpu 2"), &json!("cpu 500m"), 2)
     );
 }
 
@@ -322,24 +322,24 @@ fn modified_entries_are_reported_without_shoots() {
 
 #[test]
 fn a_changed_limit_is_reported() {
-    let limited = |most: u8| {
+    let limited = |limit: u8| {
         profile().replace(
             "  machineImages:\n  - name: gardenlinux\n    update",
             &format!(
-                "  limits: {{maxNodesTotal: {most}}}\n  machineImages:\n  - name: \
+                "  limits: {{maxNodesTotal: {limit}}}\n  machineImages:\n  - name: \
                 gardenlinux\n    update"
             ),
         )
     };
     for (old, new, before) in [
         (profile(), limited(40), Value::Null),
-        (limited(20), limited(40), value!("20")),
+        (limited(20), limited(40), json!("20")),
     ] {
         let report = json(&old, &new, &[]);
         let impact = one(&report, "changed");
         assert_eq!(
             (&impact["list"], &impact["before"], &impact["after"]),
-            (&value!("limit"), &before, &value!("40"))
+            (&json!("limit"), &before, &json!("40"))
         );
     }
     // A Shoot that grows towards the limit.
@@ -352,8 +352,8 @@ fn a_changed_limit_is_reported() {
     assert_eq!(
         (&impact["before"], &impact["after"]),
         (
-            &value!("at least 4 nodes of 20"),
-            &value!("at least 5 nodes of 20")
+            &json!("at least 4 nodes of 20"),
+            &json!("at least 5 nodes of 20")
         )
     );
     let report = json(
@@ -375,14 +375,14 @@ fn removed_regions_and_volume_types_name_their_pools() {
     );
     let impact = one(&report, "impossible");
     assert_eq!(
-        (told(impact)[1..3].to_vec(), pools(impact)),
+        (summarize_impact(impact)[1..3].to_vec(), pools(impact)),
         (vec!["region", "eu"], vec!["blue", "green"])
     );
     assert!(of_kind(&report, "removed").is_empty(), "{report:#}");
     let report = self::report("  - {name: gp2, class: standard, minSize: 20Gi}\n", "");
     let impact = one(&report, "impossible");
     assert_eq!(
-        told(impact),
+        summarize_impact(impact),
         ["changedLists", "volumeType", "gp2", "newPools"]
     );
     assert_eq!(pools(impact), ["blue", "green"]);
@@ -399,7 +399,7 @@ fn provider_image_changes_affect_pools_in_their_region_and_list_it_first() {
     let impact = one(&report, "artifact");
     assert_eq!(
         (&impact["regions"], pools(impact)),
-        (&value!(["eu", "us"]), vec!["green"])
+        (&json!(["eu", "us"]), vec!["green"])
     );
     assert_eq!(impact["imageVersions"][0]["artifacts"][0]["region"], "eu");
     let report = self::report("ami: ami-1u", "ami: ami-8u");
@@ -417,27 +417,27 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
         .replace("{name: eu, ami: ami-2}", "{name: us, ami: ami-2}");
     let with = shoot();
     let report = json(&old, &new, &[("shoot.yaml", &with)]);
-    let old_lost = (old, new);
-    let lost = of_kind(&report, "noArtifact");
-    let impact = *lost
+    let profiles = (old, new);
+    let missing = of_kind(&report, "noArtifact");
+    let impact = *missing
         .iter()
-        .find(|item| item["machineTypes"] == value!(["m5.large"]))
+        .find(|item| item["machineTypes"] == json!(["m5.large"]))
         .unwrap();
     let words = ["noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
     assert_eq!(
         (words, pools(impact)),
         (["notInRegion", "webhook"], vec!["green"])
     );
-    assert_eq!(impact["regions"], value!(["eu"]));
+    assert_eq!(impact["regions"], json!(["eu"]));
     assert_eq!(
         impact["imageVersions"][0]["artifacts"],
-        value!([{"region": "eu", "before": "ami ami-1"}])
+        json!([{"region": "eu", "before": "ami ami-1"}])
     );
     assert_eq!(
         place(impact, "new"),
         (
             "new.yaml".to_owned(),
-            line_of(&old_lost.1, "version: 1877.2.0")
+            line_of(&profiles.1, "version: 1877.2.0")
         ),
         "the version, as there is nothing else"
     );
@@ -450,8 +450,8 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
         twin,
     );
     let ran = json(&old, &new, &[("shoot.yaml", &shoot())]);
-    let lost = of_kind(&ran, "noArtifact");
-    let ambiguous = lost
+    let missing = of_kind(&ran, "noArtifact");
+    let ambiguous = missing
         .iter()
         .find(|item| item["noArtifact"] == "ambiguous")
         .unwrap();
@@ -459,7 +459,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
         (pools(ambiguous), ambiguous["new"]["file"].as_str()),
         (vec!["green"], Some("new.yaml"))
     );
-    let findings = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]).stdout;
+    let findings = diff(&profiles.0, &profiles.1, &[("shoot.yaml", &with)], &[]).stdout;
     let findings = findings.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         findings.contains(
@@ -473,14 +473,14 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
         "{findings}"
     );
     // The Shoot cannot be updated any more.
-    let ran = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]);
+    let ran = diff(&profiles.0, &profiles.1, &[("shoot.yaml", &with)], &[]);
     assert_eq!(i32::from(ran.exit.code()), 1, "{findings}");
     assert!(
         findings.contains("blocks all further updates of 1 Shoot"),
         "{findings}"
     );
     // Without Shoots, the change passes.
-    let unused = diff(&old_lost.0, &old_lost.1, &[], &[]);
+    let unused = diff(&profiles.0, &profiles.1, &[], &[]);
     assert_eq!(i32::from(unused.exit.code()), 0, "{}", unused.stdout);
 }
 
@@ -497,7 +497,7 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
         let words = ["after", "noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
         assert_eq!(
             (words, &impact["regions"]),
-            (["2000.0.0", "noVersion", "webhook"], &value!(["eu"]))
+            (["2000.0.0", "noVersion", "webhook"], &json!(["eu"]))
         );
     }
     // `maintain` does not report success either.
@@ -529,7 +529,7 @@ fn a_new_pool_kubernetes_version_is_compared_with_the_control_plane_version() {
     let impact = one(&report, "changed");
     assert_eq!(
         (&impact["before"], &impact["after"], pools(impact)),
-        (&value!("1.32.5"), &value!("1.31.13"), vec!["blue"])
+        (&json!("1.32.5"), &json!("1.31.13"), vec!["blue"])
     );
     let same = SHOOT.replace(
         "    - name: green",

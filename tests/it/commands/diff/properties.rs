@@ -232,8 +232,8 @@ type Pair = (String, String);
 
 /// The selection result for a [`Pair`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Gets {
-    fits: bool,
+struct Selection {
+    compatible: bool,
     /// The selected flavor, as diff writes it.
     flavor: Option<String>,
     /// The artifact in each region that has one.
@@ -261,7 +261,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
 }
 
 /// Looks up each pair individually. Also returns the regions.
-fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
+fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
     let mut sources = Sources::default();
     let input = [InputFile {
         file: sources.add(Source::new("x.yaml", text)),
@@ -270,12 +270,16 @@ fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
     let files = parse_files(&sources, &input);
     let (landscape, context) = (Landscape::new(&files), Landscape::default());
     let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
-    let usable = EffectiveProfile::new(&landscape.items[0], &parents, &sources)
+    let effective = EffectiveProfile::new(&landscape.items[0], &parents, &sources)
         .unwrap()
         .unwrap();
-    let matcher = Matcher::new(&usable.profile);
-    let catalog = usable.artifacts.as_ref().unwrap().catalog(&usable.profile);
-    let regions: BTreeSet<String> = usable
+    let matcher = Matcher::new(&effective.profile);
+    let catalog = effective
+        .artifacts
+        .as_ref()
+        .unwrap()
+        .catalog(&effective.profile);
+    let regions: BTreeSet<String> = effective
         .profile
         .regions
         .iter()
@@ -290,28 +294,28 @@ fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
                 *version.version.version(),
             );
             let answer = matcher.answer(machine, version);
-            let mut gets = Gets {
-                fits: answer.compatible,
-                ..Gets::default()
+            let mut selection = Selection {
+                compatible: answer.compatible,
+                ..Selection::default()
             };
             let text = |at: &usize| flavor(&version.version.capability_flavors[*at].capabilities);
-            gets.flavor = match &answer.selected {
+            selection.flavor = match &answer.selected {
                 SelectionOutcome::Nothing => None,
                 SelectionOutcome::One(at) => Some(text(at)),
                 SelectionOutcome::Ambiguous(several) => {
                     Some(several.iter().map(text).collect::<Vec<_>>().join(" or "))
                 }
             };
-            for region in regions.iter().filter(|_| gets.fits) {
+            for region in regions.iter().filter(|_| selection.compatible) {
                 if let Ok(artifact) = catalog.find(image, number, region, name, "amd64") {
                     let names: Vec<String> = artifact
                         .names()
                         .map(|(field, name)| format!("{field} {name}"))
                         .collect();
-                    gets.artifacts.insert(region.clone(), names.join(", "));
+                    selection.artifacts.insert(region.clone(), names.join(", "));
                 }
             }
-            table.insert((name.to_owned(), number.to_owned()), gets);
+            table.insert((name.to_owned(), number.to_owned()), selection);
         }
     }
     (table, regions)
@@ -363,20 +367,23 @@ fn applied(
                     after
                         .iter()
                         .filter(|(pair, _)| came(pair))
-                        .map(|(pair, gets)| (pair.clone(), gets.clone())),
+                        .map(|(pair, selection)| (pair.clone(), selection.clone())),
                 );
             }
             ("removed", Some("region")) => {
                 regions.remove(name);
                 table
                     .values_mut()
-                    .for_each(|gets| drop(gets.artifacts.remove(name)));
+                    .for_each(|selection| drop(selection.artifacts.remove(name)));
             }
             ("added", Some("region")) => {
                 regions.insert(name.to_owned());
-                for (pair, gets) in &mut table {
-                    let found = after.get(pair).and_then(|gets| gets.artifacts.get(name));
-                    gets.artifacts
+                for (pair, selection) in &mut table {
+                    let found = after
+                        .get(pair)
+                        .and_then(|selection| selection.artifacts.get(name));
+                    selection
+                        .artifacts
                         .extend(found.map(|found| (name.to_owned(), found.clone())));
                 }
             }
@@ -398,33 +405,33 @@ fn applied(
                     machine.to_owned(),
                     version["version"].as_str().unwrap().to_owned(),
                 );
-                let gets = table
+                let selection = table
                     .get_mut(&pair)
                     .ok_or_else(|| format!("{kind} of {pair:?}, which nobody has"))?;
                 let agrees = |known: Option<&String>| known.map(String::as_str) == was;
                 match kind {
-                    "compatible" if !gets.fits => {
-                        *gets = Gets {
-                            fits: true,
+                    "compatible" if !selection.compatible => {
+                        *selection = Selection {
+                            compatible: true,
                             flavor: is.clone(),
                             artifacts: BTreeMap::new(),
                         };
                         started.insert(pair);
                     }
-                    "incompatible" if gets.fits && agrees(gets.flavor.as_ref()) => {
-                        *gets = Gets::default();
+                    "incompatible" if selection.compatible && agrees(selection.flavor.as_ref()) => {
+                        *selection = Selection::default();
                     }
-                    "flavor" if gets.fits && agrees(gets.flavor.as_ref()) => {
-                        gets.flavor.clone_from(&is);
+                    "flavor" if selection.compatible && agrees(selection.flavor.as_ref()) => {
+                        selection.flavor.clone_from(&is);
                     }
-                    "artifact" if gets.fits => {
+                    "artifact" if selection.compatible => {
                         for moved in version["artifacts"].as_array().unwrap() {
                             let (region, was, is) = (
                                 moved["region"].as_str().unwrap(),
                                 moved["before"].as_str(),
                                 moved["after"].as_str(),
                             );
-                            let known = gets.artifacts.get(region).map(String::as_str);
+                            let known = selection.artifacts.get(region).map(String::as_str);
                             if known != was
                                 || known == is
                                 || !texts(impact, "regions").contains(&region)
@@ -436,21 +443,25 @@ fn applied(
                             }
                             match is {
                                 Some(is) => {
-                                    drop(gets.artifacts.insert(region.to_owned(), is.to_owned()));
+                                    drop(
+                                        selection
+                                            .artifacts
+                                            .insert(region.to_owned(), is.to_owned()),
+                                    );
                                 }
-                                None => drop(gets.artifacts.remove(region)),
+                                None => drop(selection.artifacts.remove(region)),
                             }
                         }
                     }
-                    _ => return Err(format!("{kind} of {pair:?}, which was {gets:?}")),
+                    _ => return Err(format!("{kind} of {pair:?}, which was {selection:?}")),
                 }
             }
         }
     }
     // A newly compatible version has a single impact, which implies its provider images.
     for pair in started {
-        if let (Some(gets), Some(after)) = (table.get_mut(&pair), after.get(&pair)) {
-            gets.artifacts.clone_from(&after.artifacts);
+        if let (Some(selection), Some(after)) = (table.get_mut(&pair), after.get(&pair)) {
+            selection.artifacts.clone_from(&after.artifacts);
         }
     }
     if regions != regions_after || table.keys().ne(after.keys()) {
@@ -462,19 +473,27 @@ fn applied(
     }
     match table
         .iter()
-        .find(|(pair, gets)| after.get(*pair) != Some(gets))
+        .find(|(pair, selection)| after.get(*pair) != Some(selection))
     {
-        Some((pair, gets)) => Err(format!("{pair:?}: {gets:?}, not {:?}", after.get(pair))),
+        Some((pair, selection)) => Err(format!(
+            "{pair:?}: {selection:?}, not {:?}",
+            after.get(pair)
+        )),
         None => Ok(()),
     }
 }
 
 #[track_caller]
-fn holds(old: &Model, new: &Model, about: &str, seen: &mut BTreeMap<String, usize>) {
+fn assert_impacts_complete(
+    old: &Model,
+    new: &Model,
+    about: &str,
+    seen: &mut BTreeMap<String, usize>,
+) {
     let (old, new) = (old.text(), new.text());
     let report = diff(&old, &new);
-    if let Err(why) = applied(&report, &old, &new, seen) {
-        panic!("{about}: {why}\n{old}\n{new}\n{report:#}");
+    if let Err(reason) = applied(&report, &old, &new, seen) {
+        panic!("{about}: {reason}\n{old}\n{new}\n{report:#}");
     }
 }
 
@@ -488,7 +507,7 @@ fn impacts_of_one_mutation_reproduce_the_new_results() {
             let old = Model::new(&mut rng);
             let mut new = old.clone();
             new.mutate(what, &mut rng);
-            holds(
+            assert_impacts_complete(
                 &old,
                 &new,
                 &format!("round {round}, mutation {what}"),
@@ -523,7 +542,7 @@ fn impacts_of_many_mutations_reproduce_the_new_results() {
         for _ in 0..rng.usize(2..7) {
             new.mutate(rng.usize(0..MUTATIONS), &mut rng);
         }
-        holds(&old, &new, &format!("round {round}"), &mut seen);
+        assert_impacts_complete(&old, &new, &format!("round {round}"), &mut seen);
     }
     assert!(seen.values().sum::<usize>() > 500, "{seen:?}");
 }
@@ -533,7 +552,7 @@ fn impacts_between_unrelated_profiles_are_complete() {
     let mut rng = fastrand::Rng::with_seed(13);
     for round in 0..20 {
         let (old, new) = (Model::new(&mut rng), Model::new(&mut rng));
-        holds(&old, &new, &format!("round {round}"), &mut BTreeMap::new());
+        assert_impacts_complete(&old, &new, &format!("round {round}"), &mut BTreeMap::new());
     }
 }
 
@@ -544,8 +563,9 @@ fn shoot(pools: &BTreeMap<String, Pool>) -> String {
     let mut text = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: web, namespace: garden-x}\nspec:\n  cloudProfile: \
         {kind: CloudProfile, name: aws}\n  region: eu\n  kubernetes: {version: 1.33.1}\n  \
-        credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
-         provider:\n    type: aws\n    workers:\n"
+        credentialsBindingName: cloud\n  networking:\n    type: calico\n    \
+        nodes: 10.250.0.0/16\n  \
+        provider:\n    type: aws\n    workers:\n"
         .to_owned();
     for (name, (machine, version, architecture)) in pools {
         text += &format!(
@@ -565,19 +585,19 @@ fn kind_of(impact: &Value) -> &str {
 }
 
 /// The compatibility, flavor and provider image of each pool.
-fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets> {
+fn select_for_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Selection> {
     let table = table(text).0;
     let item = |(machine, version, architecture): &Pool| {
-        let mut gets = table
+        let mut selection = table
             .get(&(machine.clone(), version.clone()))
-            .filter(|gets| gets.fits && architecture == "amd64")
+            .filter(|selection| selection.compatible && architecture == "amd64")
             .cloned()
             .unwrap_or_default();
-        gets.artifacts.retain(|region, _| region == "eu");
-        if !gets.fits {
-            gets = Gets::default();
+        selection.artifacts.retain(|region, _| region == "eu");
+        if !selection.compatible {
+            selection = Selection::default();
         }
-        gets
+        selection
     };
     pools
         .iter()
@@ -626,8 +646,11 @@ fn shoot_impacts_reproduce_the_new_pools() {
             format!("{after}---\n{}", shoot(&new)),
         );
         let report = diff(&old_text, &new_text);
-        let (mut pools, mut gets, gets_after) =
-            (old.clone(), of_pools(&old, &before), of_pools(&new, &after));
+        let (mut pools, mut selections, new_selections) = (
+            old.clone(),
+            select_for_pools(&old, &before),
+            select_for_pools(&new, &after),
+        );
         let impacts = report["objects"]
             .as_array()
             .unwrap()
@@ -653,11 +676,11 @@ fn shoot_impacts_reproduce_the_new_pools() {
                             item.to_owned(),
                             (machine.to_owned(), version.to_owned(), new[item].2.clone()),
                         );
-                        gets.insert(item.to_owned(), gets_after[item].clone());
+                        selections.insert(item.to_owned(), new_selections[item].clone());
                     }
                     ("removed", "workerPool") => {
                         pools.remove(item);
-                        gets.remove(item);
+                        selections.remove(item);
                     }
                     ("changed", "machineType") => {
                         pools.get_mut(item).unwrap().0 = is.clone().unwrap();
@@ -669,15 +692,17 @@ fn shoot_impacts_reproduce_the_new_pools() {
                     ("changed", "architecture") => {
                         pools.get_mut(item).unwrap().2 = is.clone().unwrap();
                     }
-                    ("impossible", _) => drop(gets.insert(item.to_owned(), Gets::default())),
+                    ("impossible", _) => {
+                        drop(selections.insert(item.to_owned(), Selection::default()));
+                    }
                     // A newly compatible pair gets its new result.
                     ("compatible", _) => {
-                        drop(gets.insert(item.to_owned(), gets_after[item].clone()));
+                        drop(selections.insert(item.to_owned(), new_selections[item].clone()));
                     }
-                    ("flavor", _) if gets[item].fits => {
-                        gets.get_mut(item).unwrap().flavor.clone_from(&is);
+                    ("flavor", _) if selections[item].compatible => {
+                        selections.get_mut(item).unwrap().flavor.clone_from(&is);
                     }
-                    ("artifact", _) if gets[item].fits => {
+                    ("artifact", _) if selections[item].compatible => {
                         // For a profile impact, use the entry for the pool's version.
                         let mut versions = impact["imageVersions"].as_array().unwrap().iter();
                         let version = versions
@@ -687,7 +712,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
                         let moved = moves
                             .find(|moved| moved["region"] == "eu")
                             .expect("only pools of the region are named");
-                        let artifacts = &mut gets.get_mut(item).unwrap().artifacts;
+                        let artifacts = &mut selections.get_mut(item).unwrap().artifacts;
                         match moved["after"].as_str() {
                             Some(is) => drop(artifacts.insert("eu".to_owned(), is.to_owned())),
                             None => drop(artifacts.remove("eu")),
@@ -702,7 +727,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
             "round {round}\n{old_text}\n{new_text}\n{report:#}"
         );
         assert_eq!(
-            gets, gets_after,
+            selections, new_selections,
             "round {round}\n{old_text}\n{new_text}\n{report:#}"
         );
     }

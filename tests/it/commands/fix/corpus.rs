@@ -1,5 +1,4 @@
-//! The texts for which the property must hold: files of the checkout, recorded inputs, and real
-//! files where they are at hand.
+//! Inputs for the fix properties: test data, recorded inputs and, if available, public manifests.
 
 use std::path::Path;
 
@@ -7,7 +6,7 @@ use cpcap::base::config::{ProviderRules, Settings};
 use cpcap::base::model::time::Time;
 use serde_json::Value;
 
-use crate::commands::fix::property::{Case, hold};
+use crate::commands::fix::property::{Case, assert_fix_properties};
 use crate::commands::fix::{mutate, settings};
 use crate::common::{self, recorded};
 
@@ -43,8 +42,8 @@ fn every(cases: &[Case], step: usize) -> Vec<Case> {
     cases.iter().step_by(step).cloned().collect()
 }
 
-/// The objects of a recorded case: what was asked about as it was asked, and each of the others by
-/// itself.
+/// The objects of a recorded case: the validated object with its context, and each other object
+/// on its own.
 fn objects_of(case: &Value) -> Vec<Case> {
     let mut settings = settings();
     if let Some(now) = case["now"].as_str().and_then(|now| Time::parse(now).ok()) {
@@ -119,7 +118,7 @@ fn all_recorded() -> Vec<Case> {
 }
 
 #[test]
-fn small_files_are_fixed_well() {
+fn fix_properties_hold_for_small_files() {
     let cases: Vec<Case> = [
         "testdata/small",
         "testdata/examples",
@@ -130,20 +129,20 @@ fn small_files_are_fixed_well() {
     .iter()
     .flat_map(|directory| files(&common::root().join(directory)))
     .collect();
-    assert!(hold("small files", &cases).count() > 10);
+    assert!(assert_fix_properties("small files", &cases).count() > 10);
 }
 
 #[test]
 #[ignore = "requires CPCAP_REAL"]
-fn public_files_are_fixed_well() {
+fn fix_properties_hold_for_public_files() {
     let directory = recorded::required_real_files();
-    hold("real files", &every(&files(&directory), recorded::step(4)));
+    assert_fix_properties("real files", &every(&files(&directory), recorded::step(4)));
 }
 
 #[test]
 #[ignore = "slow sweep"]
-fn recorded_inputs_are_fixed_well() {
-    hold(
+fn fix_properties_hold_for_recorded_inputs() {
+    assert_fix_properties(
         "recorded inputs",
         &every(&all_recorded(), recorded::step(16)),
     );
@@ -151,7 +150,7 @@ fn recorded_inputs_are_fixed_well() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn mutated_inputs_are_fixed_well() {
+fn fix_properties_hold_for_mutated_inputs() {
     let mut cases = files(&common::root().join("testdata/examples"));
     cases.extend(recorded::real_files().iter().flat_map(|real| files(real)));
     cases.extend(every(&all_recorded(), 8));
@@ -170,5 +169,5 @@ fn mutated_inputs_are_fixed_well() {
         })
     };
     let cases: Vec<Case> = cases.iter().filter_map(mutated).collect();
-    hold("mutated inputs", &every(&cases, recorded::step(16)));
+    assert_fix_properties("mutated inputs", &every(&cases, recorded::step(16)));
 }

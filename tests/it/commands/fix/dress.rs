@@ -2,16 +2,16 @@
 
 use cpcap::base::yaml;
 use cpcap::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
-use serde_json::Value as Json;
+use serde_json::Value;
 
-use crate::commands::fix::property::{Case, hold};
+use crate::commands::fix::property::{Case, assert_fix_properties};
 use crate::commands::fix::{settings, whole};
 use crate::common::recorded;
 
 /// A style's name and a function that converts block-style YAML to it.
-pub type Dress = (&'static str, fn(&str) -> Option<String>);
+pub type Style = (&'static str, fn(&str) -> Option<String>);
 
-pub const DRESSES: &[Dress] = &[
+pub const STYLES: &[Style] = &[
     ("block", |text| Some(text.to_owned())),
     ("Windows line ends", |text| Some(text.replace('\n', "\r\n"))),
     ("byte order mark, no last line end", |text| {
@@ -77,7 +77,7 @@ fn anchored(text: &str) -> String {
 }
 
 /// Parses a manifest to JSON, unwrapping a `List`.
-fn json(text: &str) -> Option<Json> {
+fn json(text: &str) -> Option<Value> {
     let documents = yaml::read(text);
     let item = |document: &yaml::YamlDocument<'_>| {
         let root = document
@@ -86,7 +86,7 @@ fn json(text: &str) -> Option<Json> {
             .filter(|_| document.readable() && !document.incomplete)?;
         Some(value(&document.tree, root))
     };
-    let all: Vec<Json> = documents.iter().map(item).collect::<Option<_>>()?;
+    let all: Vec<Value> = documents.iter().map(item).collect::<Option<_>>()?;
     let object = all.into_iter().find(|json| json.get("kind").is_some())?;
     Some(match object.get("items").and_then(|items| items.get(0)) {
         Some(inner) => inner.clone(),
@@ -96,19 +96,19 @@ fn json(text: &str) -> Option<Json> {
 
 /// Converts a node to JSON. `serde_json` sorts keys, so all styles printed from it have sorted
 /// keys.
-fn value(tree: &Tree<'_>, node: NodeId) -> Json {
+fn value(tree: &Tree<'_>, node: NodeId) -> Value {
     match tree.value(node) {
         NodeValue::Sequence => tree
             .items(node)
             .iter()
             .map(|item| value(tree, *item))
             .collect(),
-        NodeValue::Mapping => Json::Object(
+        NodeValue::Mapping => Value::Object(
             tree.entries(node)
                 .map(|entry| (tree.key(entry.key).to_owned(), value(tree, entry.value)))
                 .collect(),
         ),
-        NodeValue::String(text) => Json::String(text.to_owned()),
+        NodeValue::String(text) => Value::String(text.to_owned()),
         // Keep the number as written.
         _ => match tree.node(tree.target(node)).kind {
             NodeKind::Scalar { text, .. } => serde_json::from_str(text).ok(),
@@ -121,7 +121,7 @@ fn value(tree: &Tree<'_>, node: NodeId) -> Json {
 }
 
 /// Prints flow-style YAML, quoting strings only where necessary.
-fn flow(json: &Json, indent: Option<usize>) -> String {
+fn flow(json: &Value, indent: Option<usize>) -> String {
     let deeper = indent.map(|indent| indent + 2);
     let (open, between, close) = match indent {
         Some(indent) => (
@@ -132,18 +132,18 @@ fn flow(json: &Json, indent: Option<usize>) -> String {
         None => (String::new(), ", ".to_owned(), String::new()),
     };
     match json {
-        Json::Array(items) => {
+        Value::Array(items) => {
             let items: Vec<String> = items.iter().map(|item| flow(item, None)).collect();
             format!("[{}]", items.join(", "))
         }
-        Json::Object(entries) => {
+        Value::Object(entries) => {
             let entries: Vec<String> = entries
                 .iter()
                 .map(|(key, value)| format!("{key}: {}", flow(value, deeper)))
                 .collect();
             format!("{{{open}{}{close}}}", entries.join(&between))
         }
-        Json::String(text) => {
+        Value::String(text) => {
             let name = text.starts_with(|c: char| c.is_ascii_alphabetic())
                 && text
                     .bytes()
@@ -383,28 +383,28 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
             wrong.push(format!("{mistake}: not fixed"));
             continue;
         }
-        for (dress, dressed) in DRESSES {
-            let Some(dressed) = dressed(&text) else {
+        for (style, styled) in STYLES {
+            let Some(styled) = styled(&text) else {
                 continue;
             };
-            if json(&dressed) != json(&text) {
-                wrong.push(format!("{mistake}: {dress}: another object"));
+            if json(&styled) != json(&text) {
+                wrong.push(format!("{mistake}: {style}: another object"));
                 continue;
             }
-            let done = fixed(&dressed);
+            let done = fixed(&styled);
             // Anchored nodes are kept because an alias may refer to them. A comment may describe
             // content that remains.
             let anchored =
-                *dress == "anchored" && (mistake.contains("wrapped") || mistake.contains("twice"));
-            if (anchored || (*dress == "commented" && *mistake == "a machine type twice"))
-                && done == dressed
+                *style == "anchored" && (mistake.contains("wrapped") || mistake.contains("twice"));
+            if (anchored || (*style == "commented" && *mistake == "a machine type twice"))
+                && done == styled
             {
                 continue;
             }
             if json(&done) != json(&good) {
                 wrong.push(format!(
-                    "{mistake}: {dress}: {}",
-                    if done == dressed {
+                    "{mistake}: {style}: {}",
+                    if done == styled {
                         "not fixed"
                     } else {
                         "fixed otherwise"
@@ -412,8 +412,8 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
                 ));
             }
             cases.push(Case {
-                what: format!("{mistake}, {dress}"),
-                text: dressed,
+                what: format!("{mistake}, {style}"),
+                text: styled,
                 context: Vec::new(),
                 old: None,
                 settings: settings(),
@@ -421,12 +421,12 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
         }
     }
     for (mistake, changes) in KEPT {
-        for (dress, dressed) in DRESSES {
-            let Some(dressed) = dressed(&whole(changes)) else {
+        for (style, styled) in STYLES {
+            let Some(styled) = styled(&whole(changes)) else {
                 continue;
             };
-            if fixed(&dressed) != dressed {
-                wrong.push(format!("{mistake}: {dress}: changed"));
+            if fixed(&styled) != styled {
+                wrong.push(format!("{mistake}: {style}: changed"));
             }
         }
     }
@@ -436,7 +436,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
         wrong.len(),
         wrong.join("\n")
     );
-    hold("styles", &cases);
+    assert_fix_properties("styles", &cases);
 }
 
 #[test]
@@ -453,12 +453,12 @@ fn two_fixes_can_be_combined() {
             let twice = for_second
                 .iter()
                 .fold(once, |text, (from, to)| text.replacen(from, to, 1));
-            for (dress, dressed) in DRESSES.iter().step_by(recorded::step(5)) {
-                let Some(text) = dressed(&twice) else {
+            for (style, styled) in STYLES.iter().step_by(recorded::step(5)) {
+                let Some(text) = styled(&twice) else {
                     continue;
                 };
                 cases.push(Case {
-                    what: format!("{first} and {second}, {dress}"),
+                    what: format!("{first} and {second}, {style}"),
                     text,
                     context: Vec::new(),
                     old: None,
@@ -467,5 +467,5 @@ fn two_fixes_can_be_combined() {
             }
         }
     }
-    hold("two mistakes", &cases);
+    assert_fix_properties("two mistakes", &cases);
 }

@@ -217,7 +217,7 @@ fn declares_the_architecture_from_the_legacy_field() {
         ),
     ] {
         let text = profile(bad);
-        assert_eq!(fixed(&text, false), text, "it changes what fits");
+        assert_eq!(fixed(&text, false), text, "the fix changes compatibility");
         assert_eq!(fixed(&text, true), profile(good));
     }
 }

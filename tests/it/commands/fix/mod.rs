@@ -10,12 +10,12 @@ mod property;
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::landscape::InputFile as Input;
+use cpcap::analysis::landscape::InputFile;
 use cpcap::base::config::{Gates, Settings};
 use cpcap::base::finding::{Finding, Severity};
 use cpcap::base::model::time::Time;
 use cpcap::base::source::{FileId, Source, Sources};
-use cpcap::check::fix::{FixJob as Job, FixResult as Fixed, fix};
+use cpcap::check::fix::{FixJob, FixResult, fix};
 use cpcap::check::lint::lint;
 
 use crate::common::Dir;
@@ -31,14 +31,14 @@ fn settings() -> Settings {
 }
 
 /// Fixes one file. Also returns the findings from before the fix.
-fn run(text: &str, with_unsafe: bool, settings: &Settings) -> (Fixed, Vec<Finding>) {
+fn run(text: &str, with_unsafe: bool, settings: &Settings) -> (FixResult, Vec<Finding>) {
     let mut sources = Sources::default();
     let file = sources.add(Source::new("x.yaml", text));
-    let inputs = [Input { file, fault: None }];
+    let inputs = [InputFile { file, fault: None }];
     let files = BTreeSet::from([file]);
     let before = lint(&sources, &inputs, &[], settings);
     let found = before.findings.clone();
-    let job = Job {
+    let job = FixJob {
         judged: &inputs,
         context: &[],
         old: &[],
@@ -112,7 +112,7 @@ const FLAVOR: &str = "            - architecture: [amd64]\n              gpu: [a
 /// Asserts that fixing the profile with the `bad` replacements yields exactly the one with the
 /// `good` replacements.
 #[track_caller]
-fn becomes(with_unsafe: bool, bad: &[(&str, &str)], good: &[(&str, &str)]) {
+fn assert_fixes_to(with_unsafe: bool, bad: &[(&str, &str)], good: &[(&str, &str)]) {
     assert_eq!(fixed(&whole(bad), with_unsafe), whole(good));
     let crlf = |text: &str| text.replace('\n', "\r\n");
     assert_eq!(
@@ -147,7 +147,7 @@ fn the_base_profile_needs_no_fix() {
 
 #[test]
 fn mistyped_scalars_get_quotes() {
-    becomes(
+    assert_fixes_to(
         false,
         &[(
             "name: small\n      cpu: \"2\"",
@@ -155,13 +155,13 @@ fn mistyped_scalars_get_quotes() {
         )],
         &[("name: small", "name: \"42\"")],
     );
-    becomes(false, &[("usable: true", "usable: 'true'")], &[]);
-    becomes(false, &[("gpu: [a]\n  machine", "gpu: a\n  machine")], &[]);
+    assert_fixes_to(false, &[("usable: true", "usable: 'true'")], &[]);
+    assert_fixes_to(false, &[("gpu: [a]\n  machine", "gpu: a\n  machine")], &[]);
 }
 
 #[test]
 fn flavors_are_unwrapped() {
-    becomes(
+    assert_fixes_to(
         false,
         &[(
             FLAVOR,
@@ -174,13 +174,13 @@ fn flavors_are_unwrapped() {
 
 #[test]
 fn renamed_fields_are_updated() {
-    becomes(false, &[("machineCapabilities", "capabilities")], &[]);
-    becomes(false, &[("capabilityFlavors", "capabilitySets")], &[]);
+    assert_fixes_to(false, &[("machineCapabilities", "capabilities")], &[]);
+    assert_fixes_to(false, &[("capabilityFlavors", "capabilitySets")], &[]);
 }
 
 #[test]
 fn removes_invalid_container_runtimes() {
-    becomes(
+    assert_fixes_to(
         false,
         &[(
             "            - name: containerd # runs",
@@ -192,9 +192,9 @@ fn removes_invalid_container_runtimes() {
 
 #[test]
 fn removes_duplicate_values() {
-    becomes(false, &[("values: [a, b]", "values: [a, b, a]")], &[]);
-    becomes(false, &[("values: [a, b]", "values: [a, a, a, b]")], &[]);
-    becomes(
+    assert_fixes_to(false, &[("values: [a, b]", "values: [a, b, a]")], &[]);
+    assert_fixes_to(false, &[("values: [a, b]", "values: [a, a, a, b]")], &[]);
+    assert_fixes_to(
         false,
         &[("values: [a, b]", "values:\n      - a\n      - a\n      - b")],
         &[("values: [a, b]", "values:\n      - a\n      - b")],
@@ -205,7 +205,7 @@ fn removes_duplicate_values() {
 fn removes_only_identical_duplicates() {
     const CRI: &str = "            - name: containerd # runs here\n";
     let twice = |more: &str| format!("            - name: containerd{more}\n{CRI}");
-    becomes(
+    assert_fixes_to(
         false,
         &[(CRI, &format!("{CRI}            - name: containerd\n"))],
         &[],
@@ -216,7 +216,7 @@ fn removes_only_identical_duplicates() {
     )]);
     assert_eq!(fixed(&differs, true), differs);
     let runtimes = |list: &str| format!("{CRI}              containerRuntimes: [{list}]\n");
-    becomes(
+    assert_fixes_to(
         false,
         &[(CRI, &runtimes("{type: a}, {type: b}, {type: a}"))],
         &[(CRI, &runtimes("{type: a}, {type: b}"))],
@@ -225,7 +225,7 @@ fn removes_only_identical_duplicates() {
 
 #[test]
 fn a_fix_removes_the_reserved_prefix_everywhere() {
-    becomes(
+    assert_fixes_to(
         false,
         &[
             ("- name: gpu", "- name: gardener-gpu"),

@@ -1,5 +1,5 @@
-//! The property of fixes: what was fixed is gone, nothing new is an error, everything else reads as
-//! before, and there is no more to fix.
+//! Properties of fixes: they resolve their findings, add no errors, change nothing else and are
+//! idempotent.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
@@ -14,7 +14,7 @@ use cpcap::check::lint::lint_with_context;
 
 use crate::commands::fix::meaning;
 
-/// A text that is judged, with what it is judged with.
+/// A manifest to fix, with its context, stored object and settings.
 #[derive(Clone)]
 pub struct Case {
     pub what: String,
@@ -24,9 +24,9 @@ pub struct Case {
     pub settings: Settings,
 }
 
-/// How much was seen.
+/// Counts of the checked cases and their fixes.
 #[derive(Default, Debug)]
-pub struct Tally {
+pub struct FixStatistics {
     pub cases: usize,
     /// Cases in which a fix is offered.
     pub offering: usize,
@@ -37,18 +37,18 @@ pub struct Tally {
     pub failures: Vec<String>,
 }
 
-impl Tally {
+impl FixStatistics {
     fn add(&mut self, other: Self) {
         self.cases += other.cases;
         self.offering += other.offering;
-        for (mine, others) in self
+        for (local, others) in self
             .fixed
             .iter_mut()
             .chain([&mut self.left])
             .zip(other.fixed.into_iter().chain([other.left]))
         {
             for (rule, count) in others {
-                *mine.entry(rule).or_default() += count;
+                *local.entry(rule).or_default() += count;
             }
         }
         self.failures.extend(other.failures);
@@ -59,21 +59,20 @@ impl Tally {
     }
 }
 
-/// Checks cases with all processors; fails with the first failures of all, and says how many there
-/// are.
+/// Checks the cases in parallel, and reports the number of failures and the first few.
 #[track_caller]
-pub fn hold(what: &str, cases: &[Case]) -> Tally {
+pub fn assert_fix_properties(what: &str, cases: &[Case]) -> FixStatistics {
     let next = AtomicUsize::new(0);
-    let all = Mutex::new(Tally::default());
+    let all = Mutex::new(FixStatistics::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
-                let mut mine = Tally::default();
+                let mut local = FixStatistics::default();
                 while let Some(case) = cases.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    check(case, &mut mine);
+                    check(case, &mut local);
                 }
-                all.lock().unwrap().add(mine);
+                all.lock().unwrap().add(local);
             });
         }
     });
@@ -100,8 +99,8 @@ pub fn hold(what: &str, cases: &[Case]) -> Tally {
     all
 }
 
-fn check(case: &Case, tally: &mut Tally) {
-    tally.cases += 1;
+fn check(case: &Case, statistics: &mut FixStatistics) {
+    statistics.cases += 1;
     let mut sources = Sources::default();
     let mut add = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
@@ -119,7 +118,7 @@ fn check(case: &Case, tally: &mut Tally) {
     let lint =
         |sources: &Sources| lint_with_context(sources, &validated, &context, &old, &case.settings);
     let before = lint(&sources);
-    let mut fail = |why: String| tally.failures.push(format!("{}: {why}", case.what));
+    let mut fail = |reason: String| statistics.failures.push(format!("{}: {reason}", case.what));
     let mut available = false;
     for finding in before
         .findings
@@ -136,7 +135,7 @@ fn check(case: &Case, tally: &mut Tally) {
             ));
         }
     }
-    tally.offering += usize::from(available);
+    statistics.offering += usize::from(available);
     let mut safe = None;
     for with_unsafe in [false, true] {
         let job = FixJob {
@@ -149,9 +148,9 @@ fn check(case: &Case, tally: &mut Tally) {
         };
         let done = fix(&sources, before.clone(), job);
         let new = done.sources.get(FileId(0)).text();
-        let mut fail = |why: String| {
-            tally.failures.push(format!(
-                "{} ({}): {why}",
+        let mut fail = |reason: String| {
+            statistics.failures.push(format!(
+                "{} ({}): {reason}",
                 case.what,
                 if with_unsafe { "all" } else { "safe" }
             ));
@@ -169,11 +168,11 @@ fn check(case: &Case, tally: &mut Tally) {
                 .iter()
                 .filter(|finding| finding.fix.as_ref().is_some_and(|fix| fix.safe))
             {
-                *tally.left.entry(finding.rule).or_default() += 1;
+                *statistics.left.entry(finding.rule).or_default() += 1;
             }
         }
         for finding in done.fixed.values().flatten() {
-            *tally.fixed[usize::from(with_unsafe)]
+            *statistics.fixed[usize::from(with_unsafe)]
                 .entry(finding.rule)
                 .or_default() += 1;
         }
@@ -184,11 +183,11 @@ fn check(case: &Case, tally: &mut Tally) {
         let fixed = &done.fixed[&FileId(0)];
         let after = lint(&done.sources);
         if after.findings != done.outcome.findings {
-            fail("what is shown as left is not what is found".to_owned());
+            fail("the remaining findings differ from a new lint run".to_owned());
         }
-        gone(&before.findings, &after.findings, fixed, &mut fail);
-        for why in meaning::differences(&case.text, new, fixed) {
-            fail(why);
+        check_resolved(&before.findings, &after.findings, fixed, &mut fail);
+        for reason in meaning::differences(&case.text, new, fixed) {
+            fail(reason);
         }
         let again = fix(&done.sources, after, job);
         if again.count() > 0 {
@@ -205,8 +204,13 @@ fn check(case: &Case, tally: &mut Tally) {
     }
 }
 
-/// Whether what was fixed is gone and nothing new is an error.
-fn gone(before: &[Finding], after: &[Finding], fixed: &[Finding], fail: &mut dyn FnMut(String)) {
+/// Checks that the fixed findings are resolved and that there are no new errors.
+fn check_resolved(
+    before: &[Finding],
+    after: &[Finding],
+    fixed: &[Finding],
+    fail: &mut dyn FnMut(String),
+) {
     // Where a fix renames a key, what else is wrong below it has another path.
     let renames = fixed
         .iter()

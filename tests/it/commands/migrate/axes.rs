@@ -1,7 +1,7 @@
 //! Migration with additional capabilities: workers keep their provider images, and invalid options
 //! are rejected with a hint.
 
-use super::{Made, NOW, PROVIDERS, artifacts, aws, code, errors_of, text_of};
+use super::{NOW, PROVIDERS, ProfileGenerator, artifacts, aws, code, errors_of, text_of};
 use crate::common::Dir;
 
 const AXES: [&str; 10] = [
@@ -47,8 +47,8 @@ fn workers_keep_their_images_with_additional_capabilities() {
     for round in 0..3 {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
-            let mut made = Made::new(&mut rng, provider, dash);
-            let (parent, child) = (made.text(), made.child());
+            let mut generator = ProfileGenerator::new(&mut rng, provider, dash);
+            let (parent, child) = (generator.text(), generator.child());
             let dir = Dir::with(&[("profile.yaml", &*parent)]);
             let drop: &[&str] = if round == 1 { &["--drop-legacy"] } else { &[] };
             let args = with_axes(&["migrate", "--now", NOW, "profile.yaml"], drop);
@@ -108,8 +108,8 @@ fn workers_keep_their_images_with_additional_capabilities() {
 fn every_stage_with_additional_capabilities_is_a_valid_update() {
     let mut rng = fastrand::Rng::with_seed(37);
     for provider in PROVIDERS {
-        let mut made = Made::new(&mut rng, provider, 0);
-        let text = made.text();
+        let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
+        let text = generator.text();
         let dir = Dir::with(&[("before.yaml", &*text), ("after.yaml", &*text)]);
         let whole = dir.run(&with_axes(
             &["migrate", "--now", NOW, "--drop-legacy", "before.yaml"],
@@ -221,8 +221,8 @@ fn rejects_invalid_capability_options() {
     }
     // The Azure extension controls its own capability.
     let mut rng = fastrand::Rng::with_seed(2);
-    let mut made = Made::new(&mut rng, "azure", 0);
-    let (parent, child) = (made.text(), made.child());
+    let mut generator = ProfileGenerator::new(&mut rng, "azure", 0);
+    let (parent, child) = (generator.text(), generator.child());
     dir.write("profile.yaml", &parent);
     let own = ["--capability", "azure-networking=accelerated,basic"];
     let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &own].concat());
@@ -303,8 +303,8 @@ fn advises_against_boolean_capabilities() {
 fn reports_optional_fields() {
     let mut rng = fastrand::Rng::with_seed(41);
     for provider in PROVIDERS {
-        let mut made = Made::new(&mut rng, provider, 0);
-        let text = made.text();
+        let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
+        let text = generator.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
         let findings = ran.stderr.contains("optional: `capabilityFlavors`");

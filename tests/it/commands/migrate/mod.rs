@@ -10,15 +10,13 @@ use std::fmt::Write;
 use std::fs;
 
 use crate::common::{Dir, Ran, golden, root};
-use cpcap::analysis::landscape::{InputFile as Input, Landscape, parse_files as read};
-use cpcap::analysis::resolution::effective_profile::EffectiveProfile as Usable;
-use cpcap::analysis::resolution::parents::ParentIndex as Parents;
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap::analysis::resolution::parents::ParentIndex;
 use cpcap::base::config::{ProviderRules, Settings};
 use cpcap::base::model::time::Time;
 use cpcap::base::source::{Source, Sources};
-use cpcap::ops::migrate::{
-    FileRevision as Text, MigrationVerification as Proof, VerificationRequest as Question,
-};
+use cpcap::ops::migrate::{FileRevision, MigrationVerification, VerificationRequest};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
 const PROVIDERS: [&str; 8] = [
@@ -44,20 +42,24 @@ fn code(ran: &Ran) -> i32 {
 /// Looks up the provider image for every machine type, image version and region in a file.
 fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("profile.yaml", text)),
         fault: None,
     }];
-    let files = read(&sources, &input);
+    let files = parse_files(&sources, &input);
     let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
-    let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
+    let parents = ParentIndex::new(&landscape, &nothing, &ProviderRules::default());
     let mut all = BTreeMap::new();
     for item in &landscape.items {
-        let Some(Ok(usable)) = Usable::new(item, &parents, &sources) else {
+        let Some(Ok(effective)) = EffectiveProfile::new(item, &parents, &sources) else {
             continue;
         };
-        let catalog = usable.artifacts.as_ref().unwrap().catalog(&usable.profile);
-        for machine in usable.profile.machine_types.iter() {
+        let catalog = effective
+            .artifacts
+            .as_ref()
+            .unwrap()
+            .catalog(&effective.profile);
+        for machine in effective.profile.machine_types.iter() {
             let with_type = machine
                 .capabilities
                 .iter()
@@ -67,7 +69,7 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                 .map(|value| value.value)
                 .or(machine.architecture.value)
                 .unwrap_or("amd64");
-            for image in usable.profile.machine_images.iter() {
+            for image in effective.profile.machine_images.iter() {
                 for version in image.versions.iter() {
                     // Skip architectures that the version does not offer.
                     let mut available = version
@@ -98,8 +100,9 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                             let names = entry
                                 .names()
                                 .map(|(field, value)| format!("{field} {value}"));
-                            let given = usable.artifacts.as_ref().unwrap();
-                            let accelerated = given.accelerates(&usable.profile, machine, &entry);
+                            let given = effective.artifacts.as_ref().unwrap();
+                            let accelerated =
+                                given.accelerates(&effective.profile, machine, &entry);
                             names.collect::<String>()
                                 + if accelerated { ", accelerated" } else { "" }
                         });
@@ -122,10 +125,10 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
 }
 
 /// Versions of an image, each with its architectures.
-type Offered<'a> = Vec<(&'a str, Vec<&'a str>)>;
+type ImageVersions<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
 /// A generator of random legacy profiles.
-struct Made<'r> {
+struct ProfileGenerator<'r> {
     rng: &'r mut fastrand::Rng,
     provider: &'static str,
     /// How far lists are indented relative to their keys.
@@ -133,7 +136,7 @@ struct Made<'r> {
     count: usize,
 }
 
-impl<'r> Made<'r> {
+impl<'r> ProfileGenerator<'r> {
     fn new(rng: &'r mut fastrand::Rng, provider: &'static str, dash: usize) -> Self {
         Self {
             rng,
@@ -281,7 +284,7 @@ impl<'r> Made<'r> {
                 _ => vec!["amd64", "arm64"],
             }
         };
-        let images: Vec<(&str, Offered<'_>)> = ["linux", "unix"]
+        let images: Vec<(&str, ImageVersions<'_>)> = ["linux", "unix"]
             .into_iter()
             .map(|image| {
                 (
@@ -411,7 +414,7 @@ impl<'r> Made<'r> {
     }
 }
 
-impl Made<'_> {
+impl ProfileGenerator<'_> {
     /// Generates a child that overrides a version and adds a version, an image and machine types.
     fn child(&mut self) -> String {
         let (provider, dash) = (self.provider, self.dash);
@@ -506,8 +509,8 @@ fn children_are_migrated_with_their_parents() {
     for round in 0..3 {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
-            let mut made = Made::new(&mut rng, provider, dash);
-            let (parent, child) = (made.text(), made.child());
+            let mut generator = ProfileGenerator::new(&mut rng, provider, dash);
+            let (parent, child) = (generator.text(), generator.child());
             let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
             let before = errors_of(&dir, &["."]);
             assert_eq!(
@@ -580,8 +583,8 @@ fn children_keep_their_images_at_every_stage() {
     let mut rng = fastrand::Rng::with_seed(23);
     let mut held_back = 0;
     for _ in 0..2 {
-        let mut made = Made::new(&mut rng, "azure", 0);
-        let (parent, child) = (made.text(), made.child());
+        let mut generator = ProfileGenerator::new(&mut rng, "azure", 0);
+        let (parent, child) = (generator.text(), generator.child());
         let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
         let was = both(&parent, &child);
         let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
@@ -616,8 +619,8 @@ fn children_keep_their_images_at_every_stage() {
 #[test]
 fn skips_children_of_unmigrated_parents() {
     let mut rng = fastrand::Rng::with_seed(3);
-    let mut made = Made::new(&mut rng, "aws", 0);
-    let (parent, child) = (made.text(), made.child());
+    let mut generator = ProfileGenerator::new(&mut rng, "aws", 0);
+    let (parent, child) = (generator.text(), generator.child());
     let dir = Dir::with(&[("parent.yaml", &*parent), ("child.yaml", &*child)]);
     let ran = dir.run(&["migrate", "--write", "child.yaml"]);
     assert_eq!(code(&ran), 2);
@@ -669,8 +672,8 @@ fn stages_apply_in_sequence() {
     let mut brought_forward = 0;
     for _ in 0..2 {
         for provider in PROVIDERS {
-            let mut made = Made::new(&mut rng, provider, 0);
-            let text = made.text();
+            let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
+            let text = generator.text();
             let dir = Dir::with(&[("before.yaml", text.as_str())]);
             let whole = dir.run(&["migrate", "--now", NOW, "--drop-legacy", "before.yaml"]);
             let original = artifacts(&text);
@@ -703,7 +706,7 @@ fn migration_preserves_worker_images() {
     for round in 0..12 {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
-            let mut old = Made::new(&mut rng, provider, dash).text();
+            let mut old = ProfileGenerator::new(&mut rng, provider, dash).text();
             if round % 4 == 3 {
                 old = old.replace('\n', "\r\n");
             }
@@ -924,8 +927,8 @@ fn cannot_verify_a_missing_document() {
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
     let like = Source::new("profile.yaml", "");
     let prove = |new: &str, position| {
-        let text = |text| Text { like: &like, text };
-        let question = Question {
+        let text = |text| FileRevision { like: &like, text };
+        let request = VerificationRequest {
             before: text(&old),
             stored: text(&old),
             after: text(new),
@@ -934,9 +937,9 @@ fn cannot_verify_a_missing_document() {
             united: &[],
             users: &[],
         };
-        cpcap::ops::migrate::prove(&question, &settings)
+        cpcap::ops::migrate::prove(&request, &settings)
     };
-    assert!(prove(&old, 0).is_some_and(|proof| proof.compared > 0 && proof.with_artifact > 0));
+    assert!(prove(&old, 0).is_some_and(|verification| verification.compared > 0 && verification.with_artifact > 0));
     assert!(prove(&old, 1).is_none());
     for new in [
         "",
@@ -947,8 +950,10 @@ fn cannot_verify_a_missing_document() {
         ),
         &old.replace("type: aws", "type: none"),
     ] {
-        let holds = |proof: Proof| proof.holds_as_update() && proof.create.is_empty();
-        assert!(!prove(new, 0).is_some_and(holds), "{new}");
+        let is_valid = |verification: MigrationVerification| {
+            verification.holds_as_update() && verification.create.is_empty()
+        };
+        assert!(!prove(new, 0).is_some_and(is_valid), "{new}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Migration with Shoots as context, and with several profiles in one file.
 
-use super::{Made, NOW, PROVIDERS, code, text_of};
+use super::{NOW, PROVIDERS, ProfileGenerator, code, text_of};
 use crate::common::Dir;
 
 fn shoot(profile: &str, pools: &[(&str, &str)]) -> String {
@@ -8,7 +8,8 @@ fn shoot(profile: &str, pools: &[(&str, &str)]) -> String {
         .iter()
         .map(|(name, machine)| {
             format!(
-                "    - {{name: {name}, minimum: 1, maximum: 2, machine: {{type: {machine}, image: {{name: \
+                "    - {{name: {name}, minimum: 1, maximum: 2, machine: {{type: {machine}, \
+        image: {{name: \
                  linux, version: 1.0.0}}}}}}\n"
             )
         })
@@ -78,8 +79,8 @@ fn pools_of_shoots_are_compared() {
     )
     .replace("name: s,", "name: t,");
     let dir = Dir::with(&[("p.yaml", PARENT), ("shoots/s.yaml", &*parent_part)]);
-    let (code, item, findings) = report(&dir, &["p.yaml", "--with", "shoots"]);
-    assert_eq!(code, 0, "{findings}");
+    let (code, item, stderr) = report(&dir, &["p.yaml", "--with", "shoots"]);
+    assert_eq!(code, 0, "{stderr}");
     let pools = &item["pools"];
     assert_eq!(
         (&pools["shoots"], &pools["pools"], &pools["changes"]),
@@ -87,46 +88,49 @@ fn pools_of_shoots_are_compared() {
         "{item}"
     );
     assert!(
-        findings.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
-        "{findings}"
+        stderr.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
+        "{stderr}"
     );
-    assert!(!findings.contains("garden-a/s"), "{findings}");
+    assert!(!stderr.contains("garden-a/s"), "{stderr}");
     // Only the pool whose provider image was lost in the merge changes.
     dir.write("c.yaml", CHILD);
     dir.write("shoots/t.yaml", &child_part);
-    let (code, item, findings) = report(&dir, &["p.yaml", "c.yaml", "--with", "shoots"]);
-    assert_eq!(code, 0, "{findings}");
+    let (code, item, stderr) = report(&dir, &["p.yaml", "c.yaml", "--with", "shoots"]);
+    assert_eq!(code, 0, "{stderr}");
     let changes = item["pools"]["changes"].as_array().unwrap();
     assert_eq!(changes.len(), 1, "{item}");
-    let lost = &changes[0];
-    assert_eq!(lost["shoot"], "t", "{lost}");
+    let change = &changes[0];
+    assert_eq!(change["shoot"], "t", "{change}");
     assert_eq!(
-        lost["before"]["artifact"],
+        change["before"]["artifact"],
         serde_json::Value::Null,
-        "{lost}"
+        "{change}"
     );
     assert!(
-        lost["after"]["artifact"].as_str().unwrap().contains("for-"),
-        "{lost}"
+        change["after"]["artifact"]
+            .as_str()
+            .unwrap()
+            .contains("for-"),
+        "{change}"
     );
     assert!(
-        findings.contains("of Shoot garden-a/t (shoots/t.yaml)"),
-        "{findings}"
+        stderr.contains("of Shoot garden-a/t (shoots/t.yaml)"),
+        "{stderr}"
     );
     // A pool that omits its image version is also unchanged.
     let bare = parent_part.replace(", version: 1.0.0", "");
     dir.write("shoots/s.yaml", bare);
-    let (code, item, findings) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
+    let (code, item, stderr) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
     assert_eq!(
         (code, &item["pools"]["changes"]),
         (0, &serde_json::json!([])),
-        "{findings}"
+        "{stderr}"
     );
     // Pools are not mentioned if there are no Shoots or no changes.
-    let (_, item, findings) = report(&dir, &["p.yaml"]);
+    let (_, item, stderr) = report(&dir, &["p.yaml"]);
     assert!(
-        item["pools"].is_null() && !findings.contains("worker pool"),
-        "{findings}"
+        item["pools"].is_null() && !stderr.contains("worker pool"),
+        "{stderr}"
     );
     let ran = dir.run(&["migrate", "--write", "p.yaml"]);
     assert_eq!(super::code(&ran), 0, "{}", ran.stderr);
@@ -143,17 +147,14 @@ fn reports_unverified_shoots() {
             &*shoot("{name: p}", &[("one", "m")]).replace("type: m,", "type: [m],"),
         ),
     ]);
-    let (_, item, findings) = report(&dir, &["p.yaml", "--with", "s.yaml"]);
+    let (_, item, stderr) = report(&dir, &["p.yaml", "--with", "s.yaml"]);
     assert_eq!(
         item["pools"]["unjudged"].as_array().map(Vec::len),
         Some(1),
         "{item}"
     );
-    assert!(
-        findings.contains("1 Shoot could not be verified"),
-        "{findings}"
-    );
-    assert!(!findings.contains("worker pool"), "{findings}");
+    assert!(stderr.contains("1 Shoot could not be verified"), "{stderr}");
+    assert!(!stderr.contains("worker pool"), "{stderr}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
     let line = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n";
     assert_eq!(ran.stderr, line);
@@ -191,11 +192,12 @@ fn a_different_image_is_not_a_repair() {
 fn profiles_in_one_file_are_migrated_independently() {
     let mut rng = fastrand::Rng::with_seed(43);
     for provider in PROVIDERS {
-        let mut made = Made::new(&mut rng, provider, 0);
-        let parent = made.text();
+        let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
+        let parent = generator.text();
         let children: Vec<String> = (0..3)
             .map(|at| {
-                made.child()
+                generator
+                    .child()
                     .replace("name: child", &format!("name: child{at}"))
             })
             .collect();

@@ -11,7 +11,7 @@ use crate::common::{Dir, root};
 const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:small"];
 
 /// A provider's legacy profile from the migration examples.
-fn of_page(provider: &str) -> Value {
+fn example_profile(provider: &str) -> Value {
     let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
     let yaml = page
         .split("```yaml\n")
@@ -62,7 +62,7 @@ fn yaml(profile: &Value) -> String {
     cpcap::base::yaml::write(profile).unwrap()
 }
 
-fn of(
+fn find_artifact(
     all: &std::collections::BTreeMap<[String; 5], Option<String>>,
     machine: &str,
     version: &str,
@@ -84,7 +84,7 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, Value, String) {
 #[test]
 fn suffixed_versions_become_flavors() {
     for provider in PROVIDERS {
-        let mut profile = of_page(provider);
+        let mut profile = example_profile(provider);
         with_version(&mut profile, "1.0.0-gen2");
         let has_arm = profile["spec"]["machineTypes"].as_array().unwrap().len() > 1;
         for text in [yaml(&profile), profile.to_string()] {
@@ -118,17 +118,21 @@ fn suffixed_versions_become_flavors() {
             let is = artifacts(&ran.stdout);
             assert!(is.keys().all(|key| key[3] == "1.0.0"), "{}", ran.stdout);
             assert_eq!(
-                of(&is, "small", "1.0.0"),
-                of(&was, "small", "1.0.0"),
+                find_artifact(&is, "small", "1.0.0"),
+                find_artifact(&was, "small", "1.0.0"),
                 "{provider}"
             );
-            assert!(of(&is, "small", "1.0.0").is_some(), "{provider}");
+            assert!(find_artifact(&is, "small", "1.0.0").is_some(), "{provider}");
             assert_eq!(
-                of(&is, "arm", "1.0.0"),
-                of(&was, "arm", "1.0.0-gen2"),
+                find_artifact(&is, "arm", "1.0.0"),
+                find_artifact(&was, "arm", "1.0.0-gen2"),
                 "{provider}"
             );
-            assert_eq!(of(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
+            assert_eq!(
+                find_artifact(&is, "arm", "1.0.0").is_some(),
+                has_arm,
+                "{provider}"
+            );
             // The arm64 machine type switches to the gen2 image, which needs `--force`.
             let differs = ran.stderr.matches("selects a different flavor").count();
             assert_eq!(differs, usize::from(has_arm), "{}", ran.stderr);
@@ -152,7 +156,7 @@ fn suffixed_versions_become_flavors() {
 #[test]
 fn stages_apply_suggestions() {
     for provider in PROVIDERS {
-        let mut profile = of_page(provider);
+        let mut profile = example_profile(provider);
         with_version(&mut profile, "1.0.0-gen2");
         let text = yaml(&profile);
         let dir = Dir::with(&[("before.yaml", &*text), ("p.yaml", &*text)]);
@@ -178,8 +182,8 @@ fn stages_apply_suggestions() {
         let is = artifacts(&text_of(&dir, "p.yaml"));
         assert!(is.keys().all(|key| key[3] == "1.0.0"), "{provider}");
         assert_eq!(
-            of(&is, "small", "1.0.0"),
-            of(&artifacts(&text), "small", "1.0.0")
+            find_artifact(&is, "small", "1.0.0"),
+            find_artifact(&artifacts(&text), "small", "1.0.0")
         );
     }
 }
@@ -187,7 +191,7 @@ fn stages_apply_suggestions() {
 /// A suffix with two words yields two suggestions, and both can be applied.
 #[test]
 fn each_word_of_a_suffix_suggests_a_capability() {
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     for version in ["1.0.0-gen2", "1.0.0-metal", "1.0.0-metal-gen2"] {
         with_version(&mut profile, version);
     }
@@ -239,13 +243,13 @@ fn each_word_of_a_suffix_suggests_a_capability() {
             ran.stdout
         );
         assert_eq!(
-            of(&is, "small", "1.0.0"),
-            of(&was, "small", owner),
+            find_artifact(&is, "small", "1.0.0"),
+            find_artifact(&was, "small", owner),
             "{args:?}"
         );
     }
     // User-defined values are also recognised within longer suffixes.
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     let versions = ["2.0.0-metal-pxe-amd64-2b8d", "2.0.0-metal-usi-amd64-2b8d"];
     for version in versions {
         with_version(&mut profile, version);
@@ -270,7 +274,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
 /// Two suffixed versions without an unsuffixed one.
 #[test]
 fn the_merged_version_has_no_suffix() {
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-gen1");
     with_version(&mut profile, "1.0.0-gen2");
     for at in [
@@ -285,14 +289,21 @@ fn the_merged_version_has_no_suffix() {
     let ran = dir.run(&[&["migrate", "p.yaml"], &GEN2[..]].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
-    assert_eq!(of(&is, "small", "1.0.0"), of(&was, "small", "1.0.0-gen1"));
-    assert!(of(&is, "small", "1.0.0").is_some(), "{}", ran.stdout);
+    assert_eq!(
+        find_artifact(&is, "small", "1.0.0"),
+        find_artifact(&was, "small", "1.0.0-gen1")
+    );
+    assert!(
+        find_artifact(&is, "small", "1.0.0").is_some(),
+        "{}",
+        ran.stdout
+    );
 }
 
 /// Merging architecture suffixes does not affect workers.
 #[test]
 fn an_architecture_in_the_suffix_is_a_flavor() {
-    let mut profile = of_page("ironcore-metal");
+    let mut profile = example_profile("ironcore-metal");
     with_version(&mut profile, "1.0.0-arm64");
     for at in [
         "/spec/machineImages/0/versions",
@@ -319,9 +330,19 @@ fn an_architecture_in_the_suffix_is_a_flavor() {
     let ran = dir.run(&["migrate", "p.yaml", "--suggested=architecture"]);
     assert_eq!(code(&ran), 0, "{}\n{text}", ran.stderr);
     let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
-    assert_eq!(of(&is, "small", "1.0.0"), of(&was, "small", "1.0.0"));
-    assert_eq!(of(&is, "arm", "1.0.0"), of(&was, "arm", "1.0.0-arm64"));
-    assert!(of(&is, "arm", "1.0.0").is_some(), "{}", ran.stdout);
+    assert_eq!(
+        find_artifact(&is, "small", "1.0.0"),
+        find_artifact(&was, "small", "1.0.0")
+    );
+    assert_eq!(
+        find_artifact(&is, "arm", "1.0.0"),
+        find_artifact(&was, "arm", "1.0.0-arm64")
+    );
+    assert!(
+        find_artifact(&is, "arm", "1.0.0").is_some(),
+        "{}",
+        ran.stdout
+    );
 }
 
 fn shoot(version: &str) -> String {
@@ -343,7 +364,7 @@ const CHILD: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCl
 /// The API server rejects removing a version in use, and no pool may change its image silently.
 #[test]
 fn suffixed_versions_remain_while_they_are_in_use() {
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-gen2");
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text), ("users/c.yaml", CHILD)]);
@@ -398,7 +419,7 @@ fn machine_type_names_are_not_overinterpreted() {
             json!([[{"value": "gen2", "names": ["large-gen2"]}]]),
         ),
     ] {
-        let mut profile = of_page("aws");
+        let mut profile = example_profile("aws");
         profile["spec"]["machineTypes"][0]["name"] = json!(name);
         let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
         let (_, report, _) = report(&dir, &["p.yaml", "--capability", capability]);
@@ -481,7 +502,7 @@ fn ambiguous_suffixes_are_rejected() {
         ),
     ];
     for (version, change, args, output) in cases {
-        let mut profile = of_page("gcp");
+        let mut profile = example_profile("gcp");
         with_version(&mut profile, version);
         change(&mut profile);
         let text = yaml(&profile);
@@ -492,7 +513,7 @@ fn ambiguous_suffixes_are_rejected() {
         assert_eq!(text_of(&dir, "p.yaml"), text);
     }
     // A user-defined capability resolves the ambiguity.
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-fips");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
     let own = ["--capability", "crypto=standard,fips", "--suggested=crypto"];
@@ -504,7 +525,7 @@ fn ambiguous_suffixes_are_rejected() {
         ran.stdout
     );
     // A pre-release suffix is not a capability.
-    let mut profile = of_page("gcp");
+    let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-beta");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
     let (_, findings, _) = report(&dir, &["p.yaml"]);
@@ -518,7 +539,7 @@ fn ambiguous_suffixes_are_rejected() {
 /// Values are inferred from machine type names and from Azure's machine type settings.
 #[test]
 fn suggests_values_from_machine_type_names() {
-    let mut profile = of_page("aws");
+    let mut profile = example_profile("aws");
     profile["spec"]["machineTypes"][0]["name"] = json!("m5.metal");
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
@@ -543,7 +564,7 @@ fn suggests_values_from_machine_type_names() {
     );
     assert_eq!(artifacts(&ran.stdout), artifacts(&text));
 
-    let mut profile = of_page("azure");
+    let mut profile = example_profile("azure");
     for version in profile
         .pointer_mut("/spec/providerConfig/machineImages/0/versions")
         .unwrap()
