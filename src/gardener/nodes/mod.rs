@@ -13,4 +13,5 @@ mod values;
 
 pub(crate) use change::{CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange};
 pub(crate) use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
+pub(crate) use operations::{plan_requested_maintenance, requests_maintenance};
 pub(crate) use state::{NodeRange, PoolState, ProfileNodeSettings, ShootState, is_hibernated};

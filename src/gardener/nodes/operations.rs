@@ -1,17 +1,48 @@
-//! The operation annotations that update nodes: credential rotations and manual rollouts.
+//! The operation annotations that update nodes: credential rotations, rollouts and maintenance.
 
 use std::collections::HashSet;
 
+use super::causes::kubernetes_effect;
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
 use super::state::{PoolState, ShootState};
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::{Cluster, Maintenance};
+
+const OPERATION: &str = "gardener.cloud/operation";
+const MAINTAIN: &str = "maintain";
 
 const ANNOTATIONS: [(&str, NodeTiming); 2] = [
-    ("gardener.cloud/operation", NodeTiming::Immediate),
+    (OPERATION, NodeTiming::Immediate),
     (
         "maintenance.gardener.cloud/operation",
         NodeTiming::MaintenanceWindow,
     ),
 ];
+
+/// Whether a Shoot asks for maintenance to run at once. That operation cannot be combined with others.
+pub(crate) fn requests_maintenance(shoot: &ShootState<'_>) -> bool {
+    shoot.annotation(OPERATION).string().value.trim() == MAINTAIN
+}
+
+/// Returns the effect of one maintenance run on each pool that it updates.
+pub(crate) fn plan_requested_maintenance<'a>(
+    cluster: &Cluster<'a>,
+    maintenance: &Maintenance<'_, '_, 'a>,
+    now: Time,
+) -> Vec<(&'a str, NodeEffect)> {
+    let maintained = cluster.after(&maintenance.plan(cluster, now));
+    let pools = cluster.pools.iter().zip(&maintained.pools);
+    let effects = pools.filter_map(|(old, new)| {
+        let before = old.kubernetes.unwrap_or(cluster.kubernetes);
+        let after = new.kubernetes.unwrap_or(maintained.kubernetes);
+        if old.image == new.image {
+            (before != after).then(|| (old.name, kubernetes_effect(before, after)))
+        } else {
+            Some((old.name, NodeEffect::Update))
+        }
+    });
+    effects.collect()
+}
 
 /// The operations that an update newly requests.
 pub(super) struct RequestedOperations<'a> {
@@ -33,6 +64,19 @@ impl<'a> RequestedOperations<'a> {
             for operation in split(new).filter(|operation| known.insert(operation)) {
                 reconciles |= timing == NodeTiming::Immediate;
                 let (name, pools) = operation.split_once('=').unwrap_or((operation, "*"));
+                let cause = |effect| NodeCause {
+                    effect,
+                    kind: CauseKind::Operation(operation.to_owned()),
+                    field: format!("metadata.annotations.{key}"),
+                    place: new.place(new.annotation(key)),
+                    is_in_profile: false,
+                    timing,
+                };
+                if (key, operation) == (OPERATION, MAINTAIN) {
+                    for &(pool, effect) in &new.maintained_pools {
+                        rollouts.push((cause(effect), Some(HashSet::from([pool]))));
+                    }
+                }
                 let effect = match name {
                     "rotate-credentials-start"
                     | "rotate-ca-start"
@@ -41,16 +85,8 @@ impl<'a> RequestedOperations<'a> {
                     "rollout-workers" => NodeEffect::Replace,
                     _ => continue,
                 };
-                let cause = NodeCause {
-                    effect,
-                    kind: CauseKind::Operation(operation.to_owned()),
-                    field: format!("metadata.annotations.{key}"),
-                    place: new.place(new.annotation(key)),
-                    is_in_profile: false,
-                    timing,
-                };
                 let pools = (pools != "*").then(|| pools.split(',').map(str::trim).collect());
-                rollouts.push((cause, pools));
+                rollouts.push((cause(effect), pools));
             }
         }
         Self {

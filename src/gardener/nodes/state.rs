@@ -8,6 +8,7 @@ use std::ops::AddAssign;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::change::NodeEffect;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
 use crate::base::model::version::Version;
@@ -150,6 +151,8 @@ pub(crate) struct ShootState<'a> {
     pub pools: Vec<PoolState<'a>>,
     /// `None` if the profile is not in the input, so that versions may be incomplete.
     pub profile: Option<ProfileNodeSettings<'a>>,
+    /// What maintenance does to each pool that it updates, if the Shoot requests a run.
+    pub maintained_pools: Vec<(&'a str, NodeEffect)>,
 }
 
 impl<'a> ShootState<'a> {

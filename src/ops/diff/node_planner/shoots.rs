@@ -12,9 +12,10 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::FileId;
 use crate::base::threads;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
+use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::nodes::{
     ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_pools, create_pools,
-    delete_pools,
+    delete_pools, plan_requested_maintenance, requests_maintenance,
 };
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
@@ -237,6 +238,7 @@ impl<'a> ShootRevision<'a> {
             object: self.content.cursor(),
             pools: PoolState::read_all(shoot),
             profile: self.profile_settings(),
+            maintained_pools: Vec::new(),
         }
     }
 
@@ -321,6 +323,13 @@ fn updated_states<'m>(
     let mut after = apply(profiles[1]);
     if new.profile.is_none() {
         after.keep_omitted_images(&before);
+    }
+    if let ProfileAvailability::Offer(catalog) = profiles[1]
+        && requests_maintenance(&after)
+    {
+        let cluster = Cluster::new(&default_shoot(&sent, profiles[1]).shoot);
+        let (maintenance, now) = (Maintenance::new(catalog.matcher), revisions.settings.now);
+        after.maintained_pools = plan_requested_maintenance(&cluster, &maintenance, now);
     }
     [before, after]
 }
