@@ -72,6 +72,8 @@ pub(crate) struct Assessment<'a> {
     pub items: Vec<AssessedItem<'a>>,
     /// The names in `--deny-impact` that the change matches.
     pub denied: Vec<&'static str>,
+    /// The questions that the policy raises in addition to those of the comparison.
+    pub orphan_questions: Vec<&'a OpenQuestion>,
     pub summary: Summary,
     pub updates: updates::RiskyUpdates<'a>,
     pub policy: LandscapePolicy<'a>,
@@ -111,6 +113,7 @@ impl<'a> Assessment<'a> {
             comparison,
             items: Vec::new(),
             denied: Vec::new(),
+            orphan_questions: risks::find_orphan_questions(comparison, policy, exit),
             summary: Summary::new(diff, exit),
             policy,
             exit,
@@ -122,7 +125,7 @@ impl<'a> Assessment<'a> {
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
         assessment.add_findings(Category::Unknown, unknown.cloned());
-        for question in &diff.open {
+        for question in diff.open.iter().chain(assessment.orphan_questions.clone()) {
             assessment.add(Category::Unknown, ItemContent::Question(question));
         }
         // The risks of a profile without Shoots take the place of its note.
@@ -149,9 +152,10 @@ impl<'a> Assessment<'a> {
 
     /// Whether the API server accepts the change and the later updates of its Shoots.
     pub(crate) fn server_verdict(&self) -> ChangeVerdict {
-        match self.summary.blocked_shoots {
-            0 => self.comparison.diff.verdict(),
-            _ => ChangeVerdict::Refused,
+        match self.comparison.diff.verdict() {
+            _ if self.summary.blocked_shoots > 0 => ChangeVerdict::Refused,
+            ChangeVerdict::Accepted if !self.orphan_questions.is_empty() => ChangeVerdict::NotKnown,
+            verdict => verdict,
         }
     }
 

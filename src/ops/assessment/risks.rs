@@ -6,14 +6,14 @@ use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::impact::harm::find_potential_risk;
 use crate::analysis::impact::{
-    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, Risk,
+    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, Risk, ShootRisk,
 };
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
-use crate::ops::diff::{ComparedObject, Comparison, OpenReason};
+use crate::ops::diff::{ComparedObject, Comparison, OpenQuestion, OpenReason};
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
@@ -190,6 +190,26 @@ impl<'a> RiskFinder<'a> {
             })
             .collect()
     }
+}
+
+/// Returns a question for each profile that may put Shoots with a missing NamespacedCloudProfile at
+/// a risk that is not accepted.
+pub(super) fn find_orphan_questions<'a>(
+    comparison: &'a Comparison<'a>,
+    policy: LandscapePolicy<'_>,
+    exit: ExitPolicy<'_>,
+) -> Vec<&'a OpenQuestion> {
+    let is_unaccepted = |risk: &ShootRisk<'_>| {
+        let (kind, date) = (risk.kind, risk.date);
+        exit.rejects(kind)
+            || exit.denies_risk(kind).is_some()
+            || policy.decide(Risk { kind, date }, &risk.pools) == RiskDecision::Unaccepted
+    };
+    (comparison.details.iter())
+        .filter_map(|details| details.orphan_risks.as_ref())
+        .filter(|(risks, _)| risks.iter().any(is_unaccepted))
+        .map(|(_, question)| question)
+        .collect()
 }
 
 /// Drops an upgrade with enough notice if the same edit makes it fail for all of its Shoots.

@@ -10,7 +10,7 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::unanalyzed::UnanalyzedField;
-use crate::ops::diff::{ChangedObject, Diff, NO_SHOOTS, NodePlan};
+use crate::ops::diff::{ChangedObject, Diff, NO_SHOOTS, NodePlan, OpenQuestion};
 
 /// The result of comparing two revisions.
 #[derive(Debug)]
@@ -30,6 +30,9 @@ pub(crate) struct ObjectDetails<'a> {
     pub changes: Vec<Change<'a>>,
     /// The harm that the change of this object does to Shoots.
     pub risks: Vec<ShootRisk<'a>>,
+    /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
+    /// the question that it raises unless the policy accepts it.
+    pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
     pub unanalyzed: Vec<UnanalyzedField>,
     /// Whether the node plan has an entry for the modification of this object.
     pub affects_nodes: bool,
@@ -94,6 +97,7 @@ impl<'a> ObjectDetails<'a> {
         Self {
             changes,
             risks: Vec::new(),
+            orphan_risks: None,
             unanalyzed: unanalyzed.collect(),
             affects_nodes: false,
         }

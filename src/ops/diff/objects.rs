@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::Snapshot;
 use crate::analysis::impact::harm::classify_changes;
 use crate::analysis::impact::{
-    self, AffectedPool, Change, Impact, ProfileRevision, ReferencingShoot,
+    self, AffectedPool, Change, Impact, ProfileRevision, ReferencingShoot, ShootRisk,
 };
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -23,6 +23,7 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 use crate::ops::diff::inherited::{self, compare_names};
+use crate::ops::diff::open_questions::{OpenQuestion, removes_entries};
 use crate::ops::diff::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
@@ -149,6 +150,8 @@ pub(super) struct ObjectComparison<'a> {
     item: &'a DecodedObject<'a>,
     /// The Shoots that reference it in both revisions.
     users: Vec<ReferencingShoot<'a>>,
+    /// The Shoots whose missing NamespacedCloudProfile may inherit from it.
+    orphans: Vec<ReferencingShoot<'a>>,
     /// The stored and the merged object, for a Shoot whose manifests do not determine them.
     stored_shoot: Option<[&'a DecodedObject<'a>; 2]>,
     /// The objects that still reference the removed or renamed profile.
@@ -202,6 +205,13 @@ impl<'a> ComparedRevisions<'a> {
             .collect();
         let mut jobs = Vec::new();
         let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
+        let as_user = |shoot: &'a DecodedObject<'a>| {
+            let user = referencing_shoot(shoot, pairs_by_id.get(&shoot.object_id()))?;
+            Some(match self.stored_shoots.get(&shoot.object_id()) {
+                Some(&[old, new]) => ReferencingShoot { old, new, ..user },
+                None => user,
+            })
+        };
         let prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
             let item = pair.item()?;
             let shoots = uses_by_id
@@ -211,13 +221,12 @@ impl<'a> ComparedRevisions<'a> {
                 .filter(|shoot| shoot.through.is_none());
             let users = shoots
                 .filter(|_| pair.state != ChangeState::Renamed)
-                .filter_map(|shoot| {
-                    referencing_shoot(shoot.item, pairs_by_id.get(&shoot.item.object_id()))
-                })
-                .map(|user| match self.stored_shoots.get(&user.new.object_id()) {
-                    Some(&[old, new]) => ReferencingShoot { old, new, ..user },
-                    None => user,
-                });
+                .filter_map(|shoot| as_user(shoot.item));
+            // A removal raises the question about them without a forecast.
+            let may_harm_orphans = pair.state == ChangeState::Changed
+                && !uses.dangling.is_empty()
+                && !removes_entries(&pair);
+            let orphans = may_harm_orphans.then(|| self.snapshots[1].orphaned_shoots(item));
             let resolve = |item, parents| {
                 EffectiveProfile::new(item, parents, self.sources).and_then(Result::ok)
             };
@@ -237,6 +246,7 @@ impl<'a> ComparedRevisions<'a> {
                 pair,
                 item,
                 users: users.collect(),
+                orphans: orphans.into_iter().flatten().filter_map(as_user).collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
                 has_namesake: same_name.contains(&item.key()),
@@ -362,6 +372,7 @@ fn compare_object<'m>(
             ProfileRevision::new(after, matcher_after, now),
         );
         (details.changes, details.risks) = impact::profile_changes(&old, &new, &job.users, now);
+        details.orphan_risks = find_orphan_risks(job, [&old, &new], now);
         details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
     }
     if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
@@ -392,6 +403,24 @@ fn compare_object<'m>(
     };
     let is_affected = !details.changes.is_empty() || !details.risks.is_empty();
     (job.pair.state != ChangeState::Same || is_affected).then_some((object, details))
+}
+
+/// Forecasts the orphaned Shoots as if their NamespacedCloudProfiles only inherited from this profile.
+fn find_orphan_risks<'m>(
+    job: &ObjectComparison<'m>,
+    [old, new]: [&ProfileRevision<'m>; 2],
+    now: Time,
+) -> Option<(Vec<ShootRisk<'m>>, OpenQuestion)> {
+    if job.orphans.is_empty() {
+        return None;
+    }
+    let (_, risks) = impact::profile_changes(old, new, &job.orphans, now);
+    let pools = risks.iter().flat_map(|risk| &risk.pools);
+    let at_risk: BTreeSet<_> = pools.map(|pool| pool.at).collect();
+    let shoots: Vec<_> = (job.orphans.iter().map(|shoot| shoot.new))
+        .filter(|shoot| at_risk.contains(&shoot.name_at()))
+        .collect();
+    (!shoots.is_empty()).then(|| (risks, OpenQuestion::missing_profiles(job.item, &shoots)))
 }
 
 /// Returns a Shoot as a user of its profile, unless it is new or switches profiles.

@@ -34,8 +34,8 @@ pub enum OpenReason {
     Pairing(AmbiguousPairing),
     /// A reference matches several equally near profiles.
     Reference,
-    /// Shoots whose NamespacedCloudProfile is missing may use a removed entry. Holds the qualified
-    /// names of the missing profiles.
+    /// Shoots whose NamespacedCloudProfile is missing may use a removed entry, or be at risk. Holds
+    /// the qualified names of the missing profiles.
     MissingProfiles(Vec<String>),
     /// An entry is removed, and the input has no Shoots from the profile's landscape.
     NoShoots {
@@ -70,6 +70,23 @@ impl OpenQuestion {
             .concat(),
             users: Vec::new(),
             why: OpenReason::Pairing(ambiguous),
+        }
+    }
+
+    /// Asks whether the missing NamespacedCloudProfiles of `orphans` inherit from `profile`.
+    pub(super) fn missing_profiles(
+        profile: &DecodedObject<'_>,
+        orphans: &[&DecodedObject<'_>],
+    ) -> Self {
+        let names = orphans
+            .iter()
+            .filter_map(|shoot| qualified_profile_name(shoot));
+        let names: BTreeSet<String> = names.collect();
+        Self {
+            why: OpenReason::MissingProfiles(names.into_iter().collect()),
+            subject: (**profile.subject()).clone(),
+            places: vec![profile.name_at()],
+            users: orphans.iter().map(|shoot| shoot.name_at()).collect(),
         }
     }
 
@@ -117,14 +134,7 @@ pub(super) fn find_open_questions<'a>(
         };
         let orphans = after.orphaned_shoots(item);
         if !orphans.is_empty() {
-            let profiles = orphans
-                .iter()
-                .filter_map(|shoot| qualified_profile_name(shoot));
-            let profiles: BTreeSet<String> = profiles.collect();
-            questions.push(question(
-                OpenReason::MissingProfiles(profiles.into_iter().collect()),
-                orphans.iter().map(|shoot| shoot.name_at()).collect(),
-            ));
+            questions.push(OpenQuestion::missing_profiles(item, &orphans));
         }
         if after.has_shoots(item) {
             let users = (old_uses.as_ref())
@@ -246,7 +256,7 @@ fn find_removed_users<'a>(
 }
 
 /// Whether a profile loses something that Shoots may use.
-fn removes_entries(pair: &ObjectPair<'_>) -> bool {
+pub(super) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
     let is_child =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
     match (

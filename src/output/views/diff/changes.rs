@@ -42,6 +42,9 @@ impl<'a> EditEffects<'a> {
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {
+        if let Some(assessment) = self.assessment {
+            return DiffReport::new(assessment, self.sources);
+        }
         self.with_assessment(|assessment| {
             DiffReport::from_diff(self.diff, assessment, self.sources)
         })

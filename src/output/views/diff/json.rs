@@ -319,7 +319,11 @@ struct JsonPool<'a> {
 
 impl<'a> DiffReport<'a> {
     pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
-        Self::from_diff(&assessment.comparison.diff, assessment, sources)
+        let mut report = Self::from_diff(&assessment.comparison.diff, assessment, sources);
+        for &question in &assessment.orphan_questions {
+            report.not_known.push(convert_question(question, sources));
+        }
+        report
     }
 
     /// Omits `findings`, for a report that lists them itself.

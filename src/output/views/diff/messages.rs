@@ -48,7 +48,7 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
         OpenReason::MissingProfiles(profiles) => {
             let profiles = (profiles.iter()).map(|name| format!("NamespacedCloudProfile {name}"));
             format!(
-                "{subject} ({places}): {} ({users}) may use the removed entries through a profile that \
+                "{subject} ({places}): {} ({users}) may be affected through a profile that \
                  is not in the input. Pass {} with --with",
                 count_users("Shoot"),
                 name_list(profiles, "NamespacedCloudProfile", false),

@@ -9,7 +9,7 @@ use crate::base::source::Sources;
 use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ItemContent, SideEffect, Summary, Verdict};
-use crate::ops::diff::{ChangeState, ChangedObject, Diff, OpenReason};
+use crate::ops::diff::{ChangeState, ChangedObject, OpenReason};
 use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.
@@ -22,7 +22,7 @@ pub(super) fn format_headline(assessment: &Assessment<'_>) -> String {
         Verdict::Denied => "Denied",
         Verdict::Rejected => "Rejected",
     };
-    let unknown = unknown_reasons(&assessment.comparison.diff, summary);
+    let unknown = unknown_reasons(assessment);
     let mut clauses = rejection_reasons(assessment);
     let denied = assessment.denied.join(",");
     let at_risk = describe_shoots_at_risk(summary).filter(|_| verdict != Verdict::Rejected);
@@ -146,7 +146,8 @@ fn rejection_reasons(assessment: &Assessment<'_>) -> Vec<String> {
     reasons
 }
 
-fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
+fn unknown_reasons(assessment: &Assessment<'_>) -> Vec<String> {
+    let (diff, summary) = (&assessment.comparison.diff, &assessment.summary);
     let count_unchecked = |is_counted: fn(&str) -> bool| {
         let findings = diff.unchecked.iter();
         findings.filter(|finding| is_counted(finding.rule)).count()
@@ -176,7 +177,7 @@ fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
             pluralize(without_profile - without_state, "object")
         ));
     }
-    for question in &diff.open {
+    for question in (diff.open.iter()).chain(assessment.orphan_questions.iter().copied()) {
         let reason = match question.why {
             OpenReason::Pairing(_) => "several objects have the same name",
             OpenReason::Reference => "a profile reference is ambiguous",
