@@ -1,10 +1,9 @@
 //! Loads recorded Gardener responses (`testdata/conformance/README.md`) and the public manifests
 //! that some refer to. `CPCAP_CONFORMANCE` overrides the directory.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::Read;
 use std::path::PathBuf;
-use std::sync::LazyLock;
 
 use ruzstd::decoding::StreamingDecoder;
 use serde_json::Value;
@@ -82,7 +81,7 @@ pub fn cases(name: &str) -> Vec<Value> {
     let mut cases = Vec::new();
     for (file, text) in &texts {
         for (line, number) in text.lines().zip(1..) {
-            cases.push(case(line).unwrap_or_else(|why| panic!("{file}:{number}: {why}")));
+            cases.push(case(line).unwrap_or_else(|error| panic!("{file}:{number}: {error}")));
         }
     }
     cases
@@ -91,22 +90,21 @@ pub fn cases(name: &str) -> Vec<Value> {
 /// Parses one line of a recording.
 pub fn case(line: &str) -> Result<Value, String> {
     let case: Value = serde_json::from_str(line).map_err(|error| {
-        let why = error.to_string();
-        let what = why.split(" at line ").next().unwrap_or_default();
-        format!("column {}: {what}", error.column())
+        let message = error.to_string();
+        let reason = message.split(" at line ").next().unwrap_or_default();
+        format!("column {}: {reason}", error.column())
     })?;
-    let area = case["area"].as_str().unwrap_or_default();
-    let needed = REQUIRED.get(area).into_iter().flatten();
-    for alternatives in REQUIRED["every area"].iter().chain(needed) {
-        let lacking = |keys: &Vec<String>| keys.iter().find_map(|key| missing(&case, key));
-        let lacks: Vec<Option<String>> = alternatives.iter().map(lacking).collect();
-        if let Some(Some(key)) = lacks.last()
-            && lacks.iter().all(Option::is_some)
-        {
-            return Err(format!("{}: {key} is missing", case["id"]));
-        }
+    // Cases from a running API server use the default feature gates.
+    let gates = case["input"].get("mode").is_none().then_some("gates");
+    let missing_key = ["id", "area", "now", "input", "expect"]
+        .into_iter()
+        .chain(gates)
+        .chain(required_keys(&case).iter().copied())
+        .find_map(|key| missing(&case, key));
+    match missing_key {
+        Some(key) => Err(format!("{}: {key} is missing", case["id"])),
+        None => Ok(case),
     }
-    Ok(case)
 }
 
 /// The shortest prefix of `path` that the case lacks, such as `expect.create` for
@@ -123,40 +121,124 @@ fn missing(case: &Value, path: &str) -> Option<String> {
     None
 }
 
-/// Alternative sets of required keys.
-type Required = Vec<Vec<String>>;
-
-/// The required keys of each area, parsed from the table in the README.
-static REQUIRED: LazyLock<BTreeMap<String, Vec<Required>>> = LazyLock::new(|| {
-    let page = super::root().join("testdata/conformance/README.md");
-    let page = std::fs::read_to_string(page).unwrap();
-    let quoted = |text: &str| -> Vec<String> {
-        text.split('`')
-            .skip(1)
-            .step_by(2)
-            .map(str::to_owned)
-            .collect()
-    };
-    let mut required: BTreeMap<String, Vec<Required>> = BTreeMap::new();
-    for row in page.lines().filter(|line| line.starts_with("| ")) {
-        let cells: Vec<&str> = row.split(" | ").collect();
-        let [areas, keys, ..] = cells[..] else {
-            continue;
-        };
-        let keys: Vec<Required> = keys
-            .split(';')
-            .map(|keys| keys.split(" or ").map(quoted).collect())
-            .collect();
-        let mut areas = quoted(areas);
-        if row.starts_with("| every area |") {
-            areas.push("every area".to_owned());
+/// The keys that a case needs in addition to the common ones. A rejected input has fewer results.
+#[allow(clippy::match_same_arms, reason = "one arm per area")]
+fn required_keys(case: &Value) -> &'static [&'static str] {
+    let has = |path: &str| missing(case, path).is_none();
+    match case["area"].as_str().unwrap_or_default() {
+        "apply" => &[
+            "input.mode",
+            "input.earlier",
+            "input.old",
+            "input.new",
+            "input.maintenanceAfter",
+            "expect.outcome",
+            "expect.firstPass",
+            "expect.refused",
+            "expect.before",
+            "expect.after",
+        ],
+        "apply-webhooks" => &[
+            "input.mode",
+            "input.old",
+            "input.new",
+            "input.export",
+            "expect.outcome",
+        ],
+        "cloudprofile" if has("expect.decode") => &["input.object"],
+        "cloudprofile" => &[
+            "input.object",
+            "expect.errors",
+            "expect.create.errors",
+            "expect.create.dropped",
+        ],
+        "cloudprofile-update" if has("expect.decode") => &["input.old", "input.object"],
+        "cloudprofile-update" => &["input.old", "input.object", "expect.errors"],
+        "namespaced" => &[
+            "input.parent",
+            "input.object",
+            "expect.static",
+            "expect.admission",
+            "expect.parentErrors",
+        ],
+        "shoot" => &["input.profile", "input.object", "expect.mutation"],
+        "shoot-whole" | "shoot-whole-update" => &[
+            "input.profile",
+            "input.object",
+            "expect.errors",
+            "expect.warnings",
+        ],
+        "provider-shoot" if has("expect.errors") => &["input.profile", "input.object"],
+        "provider-shoot" => &["input.profile", "input.object", "expect.refused"],
+        "maintenance" => &[
+            "input.profile",
+            "input.object",
+            "expect.images",
+            "expect.kubernetes",
+            "expect.workersKubernetes",
+        ],
+        "nodes" => &[
+            "input.profile",
+            "input.old",
+            "input.object",
+            "expect.pools",
+            "kubeletRestart",
+        ],
+        "references" => &[
+            "input.old",
+            "input.object",
+            "input.namespaced",
+            "input.shoots",
+            "expect.refusals",
+        ],
+        "bastion" if has("expect.error") => &["input.object"],
+        "bastion" => &[
+            "input.object",
+            "expect.machineType",
+            "expect.architecture",
+            "expect.image",
+            "expect.version",
+        ],
+        "selection" => &[
+            "input.machineCapabilities",
+            "input.machineType",
+            "input.capabilityFlavors",
+            "expect.defaulted",
+            "expect.machineTypeDefaulted",
+            "expect.compatible",
+            "expect.supported",
+            "expect.selected",
+        ],
+        "versions" => &[
+            "input.versions",
+            "input.constraint",
+            "input.constraintVersions",
+            "expect.parsed",
+            "expect.compare",
+            "expect.constraint",
+        ],
+        "values" => &["input.what", "input.text"],
+        "reading" => &["input.text", "expect.documents"],
+        "documents" => &["input.file", "expect.documents"],
+        "provider-cloudprofile" if has("expect.refused") => &["input.object"],
+        "provider-cloudprofile" => &["input.object", "expect.mutated", "expect.errors"],
+        "provider-validator" if has("expect.refused") => &["input.object"],
+        "provider-validator" => &["input.object", "expect.errors"],
+        "provider-namespaced" if has("expect.refused") => &["input.parent", "input.object"],
+        "provider-namespaced" => &[
+            "input.parent",
+            "input.object",
+            "expect.mutated",
+            "expect.errors",
+        ],
+        "provider-namespaced-validator" if has("expect.refused") => {
+            &["input.parent", "input.object"]
         }
-        for area in areas {
-            required.insert(area, keys.clone());
-        }
+        "provider-namespaced-validator" => &["input.parent", "input.object", "expect.errors"],
+        "provider-image" => &["input.object", "input.queries", "expect.answers"],
+        _ => &[],
     }
-    required
-});
+}
 
 /// Every case of a recording, or every eighth in a debug build.
 pub fn part(name: &str) -> Vec<Value> {
