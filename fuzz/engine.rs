@@ -86,7 +86,7 @@ pub fn corpus(root: &Path, target: &str) -> Vec<(PathBuf, Vec<u8>)> {
 
 /// The invariant violation or panic that an input causes, if any.
 pub fn failure(target: &Target, input: &[u8]) -> Option<String> {
-    match catch_unwind(AssertUnwindSafe(|| (target.ask)(input))) {
+    match catch_unwind(AssertUnwindSafe(|| (target.check)(input))) {
         Ok(outcome) => outcome.err(),
         Err(_) => Some("a panic".to_owned()),
     }

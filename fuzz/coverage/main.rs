@@ -16,7 +16,7 @@ static TARGET: LazyLock<&targets::Target> = LazyLock::new(|| {
 });
 
 fuzz_target!(|bytes: &[u8]| {
-    if let Err(why) = (TARGET.ask)(bytes) {
+    if let Err(why) = (TARGET.check)(bytes) {
         panic!("{}: {why}", TARGET.name);
     }
 });

@@ -15,7 +15,6 @@ use cpcap::check::fix::{FixJob, fix};
 use cpcap::check::lint::{LintOutcome, lint_with_context};
 use cpcap::lsp::{PositionConverter, PositionEncoding, apply_changes};
 use cpcap::ops::diff::{ChangeState, Revisions};
-use cpcap::output::findings as report;
 use cpcap::output::findings::{FindingDisplayOptions, FindingFormat};
 use lsp_types::TextDocumentContentChangeEvent;
 use serde_json::Value;
@@ -35,7 +34,7 @@ const FORMATS: [FindingFormat; 6] = [
 fn print(format: FindingFormat, outcome: &LintOutcome, sources: &Sources) -> Vec<u8> {
     let mut out = Vec::new();
     // Writing into memory does not fail.
-    let _ = report::write(
+    let _ = cpcap::output::findings::write(
         format,
         outcome,
         sources,
@@ -75,7 +74,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
         let rest = objects.split_off(objects.len().min(1));
         [objects, rest].map(|objects| generated::text(&objects, tape))
     });
-    let what = format!("{one}\n=====\n{other}");
+    let context = format!("{one}\n=====\n{other}");
     let settings = settings();
     let mut sources = Sources::default();
     let inputs =
@@ -84,13 +83,13 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
     let again = lint(&sources, &inputs, &settings);
     ensure!(
         outcome.findings == again.findings && outcome.summary == again.summary,
-        "two runs differ: {what}"
+        "two runs differ: {context}"
     );
     // Formatting is as slow as linting, so use one format per input.
     let format = FORMATS[bytes.len() % FORMATS.len()];
     ensure!(
         print(format, &outcome, &sources) == print(format, &again, &sources),
-        "two runs differ in {format:?}: {what}"
+        "two runs differ in {format:?}: {context}"
     );
     for finding in &outcome.findings {
         let places =
@@ -102,7 +101,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
                     .text()
                     .get(place.span.range())
                     .is_some(),
-                "{}: {:?} is no part of {what}",
+                "{}: {:?} is outside {context}",
                 finding.rule,
                 place.span
             );
@@ -114,7 +113,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
                     .text()
                     .get(edit.span.range())
                     .is_some(),
-                "{}: the edit {:?} is no part of {what}",
+                "{}: the edit {:?} is outside {context}",
                 finding.rule,
                 edit.span
             );
@@ -131,10 +130,10 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
         all.sort();
         all
     };
-    let (forth, back) = (sorted(&outcome), sorted(&backwards));
+    let (forward, back) = (sorted(&outcome), sorted(&backwards));
     ensure!(
-        forth == back,
-        "the order of files matters: {forth:#?}\n{back:#?}\n{what}"
+        forward == back,
+        "the order of files matters: {forward:#?}\n{back:#?}\n{context}"
     );
     Ok(())
 }
@@ -161,7 +160,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
     let validated = [input(&mut sources, "x.yaml", &text)];
     let files = BTreeSet::from([validated[0].file]);
     let before = lint(&sources, &validated, &settings);
-    let were = errors(&before);
+    let errors_before = errors(&before);
     // Without unsafe fixes, both modes are equivalent.
     let mut has_unsafe = true;
     let is_unsafe = |finding: &Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
@@ -191,19 +190,20 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
         if fixed.count() == 0 {
             continue;
         }
-        let anew = lint(&fixed.sources, &validated, &settings);
+        let relinted = lint(&fixed.sources, &validated, &settings);
         ensure!(
-            anew.findings == fixed.outcome.findings && anew.summary == fixed.outcome.summary,
-            "what is said after the fixes is not what the fixed text says: {text:?}\n{fixed_text:?}"
+            relinted.findings == fixed.outcome.findings
+                && relinted.summary == fixed.outcome.summary,
+            "the remaining findings differ from a fresh lint: {text:?}\n{fixed_text:?}"
         );
-        for (rule, count) in errors(&anew) {
-            let had = were.get(rule).copied().unwrap_or_default();
+        for (rule, count) in errors(&relinted) {
+            let count_before = errors_before.get(rule).copied().unwrap_or_default();
             ensure!(
-                count <= had,
-                "{count} of {rule}, and {had} before: {text:?}\n{fixed_text:?}"
+                count <= count_before,
+                "{count} of {rule}, and {count_before} before: {text:?}\n{fixed_text:?}"
             );
         }
-        let again = fix(&fixed.sources, anew, job);
+        let again = fix(&fixed.sources, relinted, job);
         ensure!(
             again.count() == 0,
             "{} more fixes at once: {text:?}\n{fixed_text:?}\n{:?}",
@@ -226,7 +226,8 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         serde_json::to_string(&accept(&found, &names)).map_err(|error| error.to_string())?;
     let baseline = |written: &str| -> Result<Baseline, String> {
         let documents = yaml::read(written);
-        let accepted = read_baseline(&documents).map_err(|(_, why)| format!("{why}: {written}"))?;
+        let accepted =
+            read_baseline(&documents).map_err(|(_, error)| format!("{error}: {written}"))?;
         Ok(Baseline {
             file: FileId::default(),
             accepted,
@@ -259,7 +260,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
             accepted == rest.len()
                 && left.len() == 1
                 && (left[0].rule, &left[0].anchor) == (removed.rule, &removed.anchor),
-            "without {} {}, {:?} is told: {text:?}",
+            "without {} {}, {:?} is reported: {text:?}",
             removed.rule,
             removed.anchor,
             left.iter()
@@ -274,7 +275,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
 /// the same result.
 pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, settings_file);
-    let words = ValueParsers {
+    let parsers = ValueParsers {
         selector: |word| {
             if word.is_empty() || word.contains(' ') {
                 Err("no rule".to_owned())
@@ -297,11 +298,11 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
         },
     };
     let documents = yaml::read(&text);
-    let (config, problems) = file::read(&documents, &text, words);
+    let (config, problems) = file::read(&documents, &text, parsers);
     for problem in &problems {
         ensure!(
             text.get(problem.span.range()).is_some() && !problem.message.is_empty(),
-            "{problem:?} is no part of {text:?}"
+            "{problem:?} is outside {text:?}"
         );
     }
     let [document] = &documents[..] else {
@@ -328,7 +329,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
         return Ok(());
     }
     let sent = document.tree.to_json(root).to_string();
-    let (other, others) = file::read(&yaml::read(&sent), &sent, words);
+    let (other, others) = file::read(&yaml::read(&sent), &sent, parsers);
     // Ignore spans, and sort maps as in JSON.
     let output = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
         let texts = |all: &[cpcap::base::model::cursor::Spanned<String>]| {
@@ -481,16 +482,16 @@ fn told(old: &str, new: &str) -> Option<Told> {
                 .filter(|item| !is_through_parent(item))
             {
                 // Removing an entry in use is reported as an `impossible` impact.
-                let is = if impact.is_removed() {
+                let change = if impact.is_removed() {
                     ImpactKind::Removed
                 } else {
                     impact.kind()
                 };
-                match (is, &impact.entry) {
+                match (change, &impact.entry) {
                     // An impact without an entry means that the profile was deleted while in use.
                     (ImpactKind::Added | ImpactKind::Removed, Some(entry)) => {
                         let entry = format!("{:?} {entry}", entry.list);
-                        findings.entries.insert((kind.to_owned(), is, entry));
+                        findings.entries.insert((kind.to_owned(), change, entry));
                     }
                     // For a changed Shoot, the reverse diff may report an `impossible` impact
                     // instead.
@@ -499,7 +500,7 @@ fn told(old: &str, new: &str) -> Option<Told> {
                             for (image, version) in &impact.images {
                                 findings.entries.insert((
                                     kind.to_owned(),
-                                    is,
+                                    change,
                                     format!("{machine} {image} {version}"),
                                 ));
                             }
@@ -526,7 +527,7 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
         }
         [objects, others].map(|objects| generated::text(&objects, tape))
     });
-    let what = format!("{one}\n=====\n{other}");
+    let context = format!("{one}\n=====\n{other}");
     for text in [&one, &other] {
         if let Some(findings) = told(text, text) {
             ensure!(
@@ -535,7 +536,7 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
             );
         }
     }
-    let (Some(forth), Some(back)) = (told(&one, &other), told(&other, &one)) else {
+    let (Some(forward), Some(back)) = (told(&one, &other), told(&other, &one)) else {
         return Ok(());
     };
     let state = |state: ChangeState| match state {
@@ -555,17 +556,17 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
         objects: back
             .objects
             .iter()
-            .map(|(item, is)| (item.clone(), state(*is)))
+            .map(|(item, change)| (item.clone(), state(*change)))
             .collect(),
         entries: back
             .entries
             .iter()
-            .map(|(item, is, name)| (item.clone(), kind(*is), name.clone()))
+            .map(|(item, change, name)| (item.clone(), kind(*change), name.clone()))
             .collect(),
     };
     ensure!(
-        forth.objects == mirrored.objects && forth.entries == mirrored.entries,
-        "{forth:?}\nis not the mirror of\n{back:?}\n{what}"
+        forward.objects == mirrored.objects && forward.entries == mirrored.entries,
+        "{forward:?}\nis not the mirror of\n{back:?}\n{context}"
     );
     Ok(())
 }
@@ -598,15 +599,15 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
             [edit.below(text.len() + 1), edit.below(text.len() + 1)].map(|at| Span::at(at).start);
         places.sort_unstable();
         let [start, end] = places.map(|at| positions.byte(positions.position(at)));
-        let put = edit.of(&["", "x", "\n", "\r\n", "\u{1f600}", "- a: b\n"]);
+        let replacement = edit.of(&["", "x", "\n", "\r\n", "\u{1f600}", "- a: b\n"]);
         let range = lsp_types::Range::new(positions.position(start), positions.position(end));
         let change = TextDocumentContentChangeEvent {
             range: Some(range),
             range_length: None,
-            text: put.to_owned(),
+            text: replacement.to_owned(),
         };
         let mut expected = text.clone();
-        expected.replace_range(start as usize..end as usize, put);
+        expected.replace_range(start as usize..end as usize, replacement);
         let got = apply_changes(source, vec![change], encoding);
         ensure!(
             got.text() == expected,

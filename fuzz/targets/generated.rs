@@ -184,8 +184,8 @@ fn machines(tape: &mut Tape<'_>, with_capabilities: bool) -> Value {
 }
 
 /// Generates a `providerConfig` that mostly matches the profile's images.
-fn provider(tape: &mut Tape<'_>, item: &str, images: &Value) -> Value {
-    let artifact = |tape: &mut Tape<'_>, entry: &mut Value| match item {
+fn provider(tape: &mut Tape<'_>, provider_type: &str, images: &Value) -> Value {
+    let artifact = |tape: &mut Tape<'_>, entry: &mut Value| match provider_type {
         "aws" => {
             entry["regions"] = tape
                 .some(&REGIONS)
@@ -228,7 +228,7 @@ fn provider(tape: &mut Tape<'_>, item: &str, images: &Value) -> Value {
         mapped.push(json!({"name": image["name"], "versions": versions}));
     }
     json!({
-        "apiVersion": format!("{item}.provider.extensions.gardener.cloud/v1alpha1"),
+        "apiVersion": format!("{provider_type}.provider.extensions.gardener.cloud/v1alpha1"),
         "kind": "CloudProfileConfig",
         "machineImages": mapped,
     })
@@ -262,9 +262,9 @@ fn regions(tape: &mut Tape<'_>) -> Value {
 
 /// A CloudProfile.
 pub fn profile(tape: &mut Tape<'_>) -> Value {
-    let item = tape.of(&TYPES);
+    let provider_type = tape.of(&TYPES);
     let with_capabilities = tape.below(3) != 1;
-    let mut spec = json!({"type": item, "kubernetes": {"versions": kubernetes(tape)}});
+    let mut spec = json!({"type": provider_type, "kubernetes": {"versions": kubernetes(tape)}});
     if with_capabilities {
         let mut defined = Vec::new();
         for (name, values) in CAPABILITIES {
@@ -285,7 +285,7 @@ pub fn profile(tape: &mut Tape<'_>) -> Value {
     }
     spec["regions"] = regions(tape);
     if tape.chance(128) {
-        spec["providerConfig"] = provider(tape, item, &spec["machineImages"].clone());
+        spec["providerConfig"] = provider(tape, provider_type, &spec["machineImages"].clone());
     }
     if tape.chance(30) {
         spec["bastion"] = json!({"machineImage": {"name": tape.of(&IMAGES)}, "machineType": {"name": tape.of(&MACHINES)}});
@@ -322,8 +322,8 @@ pub fn child(tape: &mut Tape<'_>) -> Value {
         spec["limits"] = json!({"maxNodesTotal": tape.below(9)});
     }
     if tape.chance(60) {
-        let item = tape.of(&TYPES);
-        spec["providerConfig"] = provider(tape, item, &spec["machineImages"].clone());
+        let provider_type = tape.of(&TYPES);
+        spec["providerConfig"] = provider(tape, provider_type, &spec["machineImages"].clone());
     }
     json!({
         "apiVersion": "core.gardener.cloud/v1beta1",

@@ -37,13 +37,13 @@ pub const TAPE: u8 = 1;
 pub struct Target {
     pub name: &'static str,
     /// Returns the violated invariant as an error.
-    pub ask: fn(&[u8]) -> Result<(), String>,
+    pub check: fn(&[u8]) -> Result<(), String>,
     /// The number of random inputs that `.ci/run` tests.
     pub count: u64,
 }
 
-const fn target(name: &'static str, count: u64, ask: fn(&[u8]) -> Result<(), String>) -> Target {
-    Target { name, ask, count }
+const fn target(name: &'static str, count: u64, check: fn(&[u8]) -> Result<(), String>) -> Target {
+    Target { name, check, count }
 }
 
 pub const TARGETS: &[Target] = &[

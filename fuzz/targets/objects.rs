@@ -67,8 +67,8 @@ pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String
     let image_entries = ["updateStrategy", "capabilityFlavors", "cri"];
     match (once, twice) {
         (Value::Object(once), Value::Object(twice)) => {
-            let lost = once.keys().find(|key| !twice.contains_key(*key));
-            lost.map(|key| below(key)).or_else(|| {
+            let missing_key = once.keys().find(|key| !twice.contains_key(*key));
+            missing_key.map(|key| below(key)).or_else(|| {
                 twice.iter().find_map(|(key, value)| match once.get(key) {
                     None if image_entries.contains(&key.as_str()) => None,
                     None => Some(below(key)),
@@ -146,7 +146,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
             .for_each(|object| generated::change(object, tape));
         objects.map(|object| generated::text(&[object], tape))
     });
-    let what = || format!("{profile}\n=====\n{shoot}");
+    let context = || format!("{profile}\n=====\n{shoot}");
     let documents = [&profile, &shoot].map(|text| yaml::read(text));
     let [Some(profile_document), Some(shoot_document)] =
         documents.each_ref().map(|all| all.first())
@@ -173,7 +173,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     ensure!(
         rises(cluster.kubernetes, &plan.kubernetes.outcome),
         "Kubernetes falls: {}",
-        what()
+        context()
     );
     for (pool, step) in cluster.pools.iter().zip(&plan.workers_kubernetes) {
         ensure!(
@@ -181,7 +181,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
                 .is_none_or(|version| rises(version, &step.outcome)),
             "the Kubernetes version of {} falls: {}",
             pool.name,
-            what()
+            context()
         );
     }
     for (pool, step) in cluster.pools.iter().zip(plan.images.iter().flatten()) {
@@ -190,24 +190,24 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
                 .is_none_or(|image| rises(image.version, &step.outcome)),
             "the image of {} falls: {}",
             pool.name,
-            what()
+            context()
         );
     }
 
     let windows = maintenance.settle(&cluster, now);
     let Some((last, before)) = windows.split_last() else {
-        return Err(format!("no window: {}", what()));
+        return Err(format!("no window: {}", context()));
     };
     ensure!(
         !last.plan.moves() && before.iter().all(|window| window.plan.moves()),
         "{} windows do not settle: {}",
         windows.len(),
-        what()
+        context()
     );
     ensure!(
         last.cluster.after(&last.plan) == last.cluster,
         "it settles on something else: {}",
-        what()
+        context()
     );
 
     let until = Time::from_unix(now.unix() + 2 * 365 * 86_400);
@@ -232,11 +232,12 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     samples.sort();
     samples.dedup();
     for time in samples {
-        let output = timeline.iter().rfind(|entry| entry.at <= time);
+        let current = timeline.iter().rfind(|entry| entry.at <= time);
         ensure!(
-            output.is_some_and(|entry| entry.plan.is_equivalent(&maintenance.plan(&cluster, time))),
-            "the timeline says something else at {time}: {}",
-            what()
+            current
+                .is_some_and(|entry| entry.plan.is_equivalent(&maintenance.plan(&cluster, time))),
+            "the timeline differs from a window at {time}: {}",
+            context()
         );
     }
     for pair in timeline.windows(2) {
@@ -246,7 +247,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
                     .date
                     .is_some_and(|date| just_after(date) == pair[1].at),
             "the timeline repeats itself: {}",
-            what()
+            context()
         );
     }
     Ok(())

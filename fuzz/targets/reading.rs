@@ -46,14 +46,14 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
             let span = document.tree.span(id);
             ensure!(
                 text.get(span.range()).is_some(),
-                "{span:?} is no part of {text:?}"
+                "{span:?} is outside {text:?}"
             );
         }
         for problem in &document.problems {
             let span = problem.span;
             ensure!(
                 text.get(span.range()).is_some(),
-                "{problem:?} is at no part of {text:?}"
+                "{problem:?} is outside {text:?}"
             );
         }
         let root = document.tree.root().filter(|_| document.readable());
@@ -150,7 +150,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
                 let span = problem.span;
                 ensure!(
                     text.get(span.range()).is_some(),
-                    "{problem:?} is at no part of {text:?}"
+                    "{problem:?} is outside {text:?}"
                 );
             }
         }
@@ -185,7 +185,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
             );
             ensure!(
                 one.refused == other.refused,
-                "{:#?} are refused of {own:?}\nbut {:#?} of {sent}",
+                "{:#?} are the errors of {own:?}\nbut {:#?} of {sent}",
                 one.refused,
                 other.refused
             );

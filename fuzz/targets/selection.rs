@@ -21,10 +21,11 @@ pub fn with_profile<T>(
     flavors: &Value,
     run: impl FnOnce(&CloudProfile<'_>) -> T,
 ) -> T {
+    let version = json!({"version": "1.0.0", "capabilityFlavors": flavors});
     let text = json!({"spec": {
         "machineCapabilities": vocabulary,
         "machineTypes": [{"name": "m", "capabilities": machine}],
-        "machineImages": [{"name": "i", "versions": [{"version": "1.0.0", "capabilityFlavors": flavors}]}],
+        "machineImages": [{"name": "i", "versions": [version]}],
     }})
     .to_string();
     let documents = yaml::read(&text);
@@ -164,7 +165,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
     let wider = widened(&machine, &mut tape);
     let mut more = flavors.clone();
     more.insert(tape.below(count + 1), capabilities(&mut tape));
-    let what = format!("{vocabulary} {machine} {flavors:?}");
+    let context = format!("{vocabulary} {machine} {flavors:?}");
 
     let naive = naive_vocabulary(&vocabulary);
     let naive_machine = naive_defaulted(&naive, &machine);
@@ -174,36 +175,36 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         .collect();
     let is_compatible = |machine: &Value, flavors: &[Value]| {
         with_profile(&vocabulary, machine, &json!(flavors), |profile| {
-            let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = BitLayout::new(&words);
+            let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+            let layout = BitLayout::new(&parsed_vocabulary);
             let (machine, rows) = rows(profile, &layout);
             choose_flavor(&layout, &machine, &rows) != SelectionOutcome::Nothing
         })
     };
     let compatibility = with_profile(&vocabulary, &machine, &json!(flavors), |profile| {
-        let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = BitLayout::new(&words);
+        let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+        let layout = BitLayout::new(&parsed_vocabulary);
         let (machine, rows) = rows(profile, &layout);
         for (row, naive) in rows.iter().zip(&naive_flavors) {
             let compatible = layout.compatible(&machine, row);
             ensure!(
                 compatible == naive_compatible(&naive_machine, naive),
-                "compatible: {compatible}, not by the lists: {what}"
+                "compatible: {compatible}, not by the lists: {context}"
             );
             ensure!(
                 compatible == layout.compatible(row, &machine),
-                "only one way: {what}"
+                "only one way: {context}"
             );
             ensure!(
                 compatible == layout.clashes(&[&machine, row]).is_empty(),
-                "clashes although compatible, or none: {what}"
+                "clashes although compatible, or none: {context}"
             );
         }
         let selected = choose_flavor(&layout, &machine, &rows);
         let long = select(&layout, &machine, &rows).selected;
         ensure!(
             selected == long,
-            "{selected:?}, and {long:?} step by step: {what}"
+            "{selected:?}, and {long:?} step by step: {context}"
         );
         let index = if let SelectionOutcome::One(index) = selected {
             Some(index)
@@ -213,7 +214,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         let by_lists = naive_select(&naive, &naive_machine, &naive_flavors);
         ensure!(
             index == by_lists,
-            "{index:?}, and {by_lists:?} by the lists: {what}"
+            "{index:?}, and {by_lists:?} by the lists: {context}"
         );
         let reversed: Vec<CapabilityRow<'_>> = rows.iter().rev().cloned().collect();
         let backwards = match choose_flavor(&layout, &machine, &reversed) {
@@ -227,17 +228,17 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         };
         ensure!(
             selected == backwards,
-            "{selected:?}, and {backwards:?} backwards: {what}"
+            "{selected:?}, and {backwards:?} backwards: {context}"
         );
         Ok(selected != SelectionOutcome::Nothing)
     })?;
     ensure!(
         !compatibility || is_compatible(&wider, &flavors),
-        "lost by the wider {wider}: {what}"
+        "lost by the wider {wider}: {context}"
     );
     ensure!(
         !compatibility || is_compatible(&machine, &more),
-        "lost by a flavor more, {more:?}: {what}"
+        "lost by a flavor more, {more:?}: {context}"
     );
     Ok(())
 }

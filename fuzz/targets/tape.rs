@@ -32,9 +32,9 @@ impl<'a> Tape<'a> {
         choices[self.below(choices.len())]
     }
 
-    /// Returns true with probability `of_256 / 256`.
-    pub fn chance(&mut self, for_256: u8) -> bool {
-        self.byte() > 255 - for_256
+    /// Returns true with probability `weight / 256`.
+    pub fn chance(&mut self, weight: u8) -> bool {
+        self.byte() > 255 - weight
     }
 
     /// Picks a subset, preserving order.

@@ -154,15 +154,15 @@ pub const CHARACTERS: &[char] = &[
 /// trees differ.
 pub fn compare(text: &str) -> Result<(usize, usize), String> {
     let mut documents = yaml::read(text);
-    let validate = yaml::read_by_parser(text);
+    let reference = yaml::read_by_parser(text);
     let quick = documents.iter().filter(|document| document.quick).count();
     for document in &mut documents {
         document.quick = false;
     }
-    if documents == validate {
+    if documents == reference {
         return Ok((documents.len(), quick));
     }
-    let (ours, theirs) = (format!("{documents:?}"), format!("{validate:?}"));
+    let (ours, theirs) = (format!("{documents:?}"), format!("{reference:?}"));
     let same = ours
         .bytes()
         .zip(theirs.bytes())

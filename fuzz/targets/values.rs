@@ -155,9 +155,9 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         let (Some(a), Some(b)) = (lines.get(a), lines.get(b)) else {
             continue;
         };
-        let message = |operator| cmp_normalised(a, operator, b);
+        let compare_with = |operator| cmp_normalised(a, operator, b);
         let [less, equal, greater] =
-            [Operator::Less, Operator::Exact, Operator::Greater].map(message);
+            [Operator::Less, Operator::Exact, Operator::Greater].map(compare_with);
         // With a partial version, `=` is a prefix match.
         let is_whole = |text: &str| {
             let other = |c: char| "xX*,|".contains(c) || c.is_whitespace();
@@ -166,16 +166,16 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         if is_whole(&normalised(b)) {
             let count = [less, equal, greater]
                 .iter()
-                .filter(|message| **message == Some(true))
+                .filter(|result| **result == Some(true))
                 .count();
             ensure!(
                 less.is_none() && equal.is_none() && greater.is_none() || count == 1,
                 "{a:?} and {b:?}: {less:?} {equal:?} {greater:?}"
             );
             ensure!(
-                message(Operator::NotEqual) == equal.map(|equal| !equal)
-                    && message(Operator::LessEqual) == greater.map(|greater| !greater)
-                    && message(Operator::GreaterEqual) == less.map(|less| !less),
+                compare_with(Operator::NotEqual) == equal.map(|equal| !equal)
+                    && compare_with(Operator::LessEqual) == greater.map(|greater| !greater)
+                    && compare_with(Operator::GreaterEqual) == less.map(|less| !less),
                 "{a:?} and {b:?}: the negations differ"
             );
         }
@@ -205,7 +205,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
                 );
                 ensure!(
                     whole == any,
-                    "{text:?} says {whole} of {version}, and its parts {any}"
+                    "{text:?} is {whole} for {version}, but its parts are {any}"
                 );
             }
         }

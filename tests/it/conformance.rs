@@ -1,5 +1,5 @@
-//! cpcap against the answers that Gardener itself gave (`testdata/conformance/README.md`). Prints
-//! one line an area.
+//! Compares cpcap with recorded Gardener responses (`testdata/conformance/README.md`). Prints one
+//! line per area.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,10 +19,10 @@ use crate::common::{
     selection, shoot, shoot_validation, values, versions,
 };
 
-type Agrees = fn(&Value) -> Result<(), String>;
+type Comparison = fn(&Value) -> Result<(), String>;
 
-/// The areas, their files, and what compares them.
-const AREAS: &[(&str, &str, Agrees)] = &[
+/// Each area with its file and its comparison function.
+const AREAS: &[(&str, &str, Comparison)] = &[
     ("values", "values", values::agrees),
     ("versions", "versions", versions::agrees),
     ("cloudprofile", "cloudprofile", cloudprofile),
@@ -60,8 +60,7 @@ const AREAS: &[(&str, &str, Agrees)] = &[
     ),
 ];
 
-/// The areas, beside those of providers, that have inputs which were changed at random
-/// (`mutated/`).
+/// The core areas that also have randomly mutated inputs (`mutated/`).
 const MUTATED: &[&str] = &[
     "values",
     "cloudprofile",
@@ -72,8 +71,8 @@ const MUTATED: &[&str] = &[
     "reading",
 ];
 
-/// The areas of each provider, with what compares them.
-const PROVIDER_AREAS: &[(&str, Agrees)] = &[
+/// The areas of each provider, with their comparison functions.
+const PROVIDER_AREAS: &[(&str, Comparison)] = &[
     ("provider-cloudprofile", provider::cloudprofile),
     ("provider-validator", provider::validator),
     ("provider-image", provider::image),
@@ -84,14 +83,13 @@ const PROVIDER_AREAS: &[(&str, Agrees)] = &[
     ),
 ];
 
-/// The providers with many answers in every area. Of the others there are those that somebody added
-/// by hand.
+/// The providers that have many recordings in every area. Recordings for the others are optional.
 const PROVIDERS: &[&str] = &["local", "aws", "azure", "gcp", "openstack", "alicloud"];
 
-/// One area: what is printed, the file, the area of its cases, and the comparison.
-type Area = (String, String, &'static str, Agrees);
+/// An area's label, file, name and comparison function.
+type Area = (String, String, &'static str, Comparison);
 
-/// The provider of a file whose answers were only added by hand, and may be few.
+/// Whether the file belongs to a provider whose recordings are optional, and may be few.
 fn added_by_hand(file: &str) -> bool {
     file.rsplit("provider-").next() != Some(file)
         && file != "provider-shoot"
@@ -100,7 +98,7 @@ fn added_by_hand(file: &str) -> bool {
             .all(|provider| !file.ends_with(&format!("provider-{provider}")))
 }
 
-/// All areas of inputs that were written or generated.
+/// All areas with written or generated inputs.
 fn areas() -> Vec<Area> {
     let core = AREAS.iter().map(|(area, file, agrees)| {
         // Two files hold cases of this area.
@@ -112,7 +110,7 @@ fn areas() -> Vec<Area> {
         ((*name).to_owned(), (*file).to_owned(), *area, *agrees)
     });
     let item = |provider: &'static str| {
-        let area = move |(area, agrees): &(&'static str, Agrees)| {
+        let area = move |(area, agrees): &(&'static str, Comparison)| {
             let file = format!("provider-{provider}");
             (format!("{area} {provider}"), file, *area, *agrees)
         };
@@ -126,7 +124,7 @@ fn areas() -> Vec<Area> {
     .collect()
 }
 
-/// All areas of inputs that were changed at random.
+/// All areas with randomly mutated inputs.
 fn mutated_areas() -> Vec<Area> {
     let has_mutated = |area: &str| {
         PROVIDER_AREAS.iter().any(|(name, _)| *name == area) || MUTATED.contains(&area)
@@ -141,19 +139,19 @@ fn mutated_areas() -> Vec<Area> {
         .collect()
 }
 
-/// A finding that the server reports after an earlier fault is gone appears with that fault,
-/// marked.
+/// An error that the API server reports only once an earlier error is fixed is reported together
+/// with that error, and marked as deferred.
 #[test]
 #[ignore = "slow sweep"]
-fn findings_after_a_refusal_match_the_recorded_ones() {
-    type Behind = fn(&Value) -> Option<Result<(), String>>;
+fn deferred_findings_match_the_recorded_ones() {
+    type CompareDeferred = fn(&Value) -> Option<Result<(), String>>;
     let provider_parts: Vec<String> = PROVIDERS
         .iter()
         .map(|provider| format!("provider-{provider}"))
         .collect();
     let core = |file: &str| vec![file.to_owned()];
-    for (what, files, behind) in [
-        ("shoot", core("shoot"), shoot::behind as Behind),
+    for (label, files, compare_deferred) in [
+        ("shoot", core("shoot"), shoot::behind as CompareDeferred),
         (
             "shoot, machine type",
             core("shoot"),
@@ -182,26 +180,26 @@ fn findings_after_a_refusal_match_the_recorded_ones() {
             .collect();
         let answers: Vec<(&Value, Result<(), String>)> = cases
             .iter()
-            .filter_map(|case| Some((&case["id"], behind(case)?)))
+            .filter_map(|case| Some((&case["id"], compare_deferred(case)?)))
             .collect();
         let wrong: Vec<_> = answers
             .iter()
             .filter_map(|(id, answer)| Some((id, answer.as_ref().err()?)))
             .collect();
         println!(
-            "{what}: {} of {}",
+            "{label}: {} of {}",
             answers.len() - wrong.len(),
             answers.len()
         );
-        assert!(wrong.is_empty(), "{what}: {wrong:#?}");
-        assert!(answers.len() >= 5, "{what}: only {} cases", answers.len());
+        assert!(wrong.is_empty(), "{label}: {wrong:#?}");
+        assert!(answers.len() >= 5, "{label}: only {} cases", answers.len());
     }
 }
 
-/// A case of an area without comparison would look like one that agrees, and two cases with one
-/// name could not be told apart.
+/// A case in an unknown area would pass without being compared, and duplicate IDs would make
+/// failures ambiguous.
 #[test]
-fn every_recorded_answer_has_an_area_and_a_name_of_its_own() {
+fn every_recorded_case_has_a_known_area_and_a_unique_id() {
     let known: BTreeSet<&str> = AREAS
         .iter()
         .map(|(area, ..)| *area)
@@ -217,12 +215,15 @@ fn every_recorded_answer_has_an_area_and_a_name_of_its_own() {
         .into_iter()
         .chain(recorded::mutated_names())
     {
-        assert!(compared.contains(&name), "{name} is compared by nothing");
+        assert!(compared.contains(&name), "{name} is never compared");
         for case in recorded::cases(&name) {
             let id = case["id"].as_str().unwrap().to_owned();
             let area = case["area"].as_str().unwrap();
-            assert!(known.contains(area), "{name}: {id} is of no area: {area}");
-            assert!(ids.insert(id.clone()), "{name}: {id} is there twice");
+            assert!(
+                known.contains(area),
+                "{name}: {id} has an unknown area: {area}"
+            );
+            assert!(ids.insert(id.clone()), "{name}: {id} is a duplicate");
         }
     }
 }
@@ -282,8 +283,8 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
         if !is_selected(area) || area == "documents" && recorded::real_files().is_none() {
             continue;
         }
-        let by_hand = added_by_hand(&file);
-        if by_hand && !recorded::exists(&file) {
+        let is_optional = added_by_hand(&file);
+        if is_optional && !recorded::exists(&file) {
             continue;
         }
         if recorded::are_elsewhere() && !recorded::exists(&file) {
@@ -292,7 +293,7 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
         }
         let mut cases: Vec<Value> = recorded::cases(&file);
         cases.retain(|case| case["area"] == area);
-        if by_hand && cases.is_empty() {
+        if is_optional && cases.is_empty() {
             continue;
         }
         let all_cases = cases.len();
@@ -304,7 +305,7 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
             .filter_map(|case| Some((&case["id"], agrees(case).err()?)))
             .collect();
         let least = match name.contains("provider-") {
-            true if by_hand => 1,
+            true if is_optional => 1,
             true => 10,
             false => 50,
         };
@@ -332,9 +333,9 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
     skipped
 }
 
-/// Whoever adds an answer learns from these messages what a line lacks.
+/// The error for an incomplete recording names the missing key.
 #[test]
-fn lines_that_lack_something_are_named() {
+fn incomplete_recordings_name_the_missing_key() {
     let page = crate::common::root().join("testdata/conformance/README.md");
     let page = std::fs::read_to_string(page).unwrap();
     let block = page.split("```json\n").nth(1).unwrap();
@@ -502,16 +503,36 @@ fn canonical(profile: &CloudProfile<'_>) -> Value {
     };
     let images = profile.machine_images.iter().map(|image| {
         let versions = image.versions.iter().map(|version| {
-            let mut architectures: Vec<&str> = version.architectures.iter().map(|value| value.value).collect();
+            let mut architectures: Vec<&str> = version
+                .architectures
+                .iter()
+                .map(|value| value.value)
+                .collect();
             architectures.sort_unstable();
-            let flavors: Vec<Value> = version.capability_flavors.iter().map(|flavor| map(&flavor.capabilities)).collect();
-            json!({"version": *version.version(), "architectures": architectures, "capabilityFlavors": flavors})
+            let flavors: Vec<Value> = version
+                .capability_flavors
+                .iter()
+                .map(|flavor| map(&flavor.capabilities))
+                .collect();
+            json!({
+                "version": *version.version(),
+                "architectures": architectures,
+                "capabilityFlavors": flavors,
+            })
         });
         json!({"name": *image.name, "versions": versions.collect::<Vec<_>>()})
     });
     let types = profile.machine_types.iter().map(|machine_type| {
-        let capabilities = if machine_type.capabilities.is_empty() { Value::Null } else { map(&machine_type.capabilities) };
-        json!({"name": *machine_type.name, "architecture": *machine_type.architecture, "capabilities": capabilities})
+        let capabilities = if machine_type.capabilities.is_empty() {
+            Value::Null
+        } else {
+            map(&machine_type.capabilities)
+        };
+        json!({
+            "name": *machine_type.name,
+            "architecture": *machine_type.architecture,
+            "capabilities": capabilities,
+        })
     });
     json!({"machineImages": images.collect::<Vec<_>>(), "machineTypes": types.collect::<Vec<_>>()})
 }
@@ -669,7 +690,7 @@ fn documents(case: &Value) -> Result<(), String> {
             None => {}
         }
         if let Some(errors) = wanted.get("errors") {
-            // Answers of validation stand beside those of decoding, which puts them off.
+            // Validation errors are recorded even if a decoding error defers them.
             compare(errors, &server_errors(&findings), false)
                 .map_err(|error| format!("document {index}: {error}"))?;
         }
@@ -684,9 +705,9 @@ fn documents(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// One command line answers as the library does.
+/// The command line reports the same errors as the library.
 #[test]
-fn the_command_line_answers_the_same() {
+fn the_command_line_reports_the_recorded_errors() {
     for case in recorded::part("cloudprofile").iter().step_by(5) {
         let dir =
             crate::common::Dir::with(&[("object.yaml", case["input"]["object"].as_str().unwrap())]);

@@ -146,7 +146,7 @@ impl Change {
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;
             let output = text.split_whitespace().collect::<Vec<_>>().join(" ");
-            let message = |what: &str| output.contains(what);
+            let message = |part: &str| output.contains(part);
             match verdict.as_str() {
                 "accepted" => assert!(
                     (message("would accept this change") || message("No changes"))
@@ -412,7 +412,7 @@ fn missing_objects_make_the_verdict_unknown() {
     let profiles = |profile: &str| vec![("dev/profiles/aws.yaml".to_owned(), profile.to_owned())];
     let shoots = |shoot: String| vec![("dev/shoots/web.yaml".to_owned(), shoot)];
     let missing = SHOOT.replace("1592.9.0", "1.2.3");
-    for (old, new, why) in [
+    for (old, new, reason) in [
         (profiles(PROFILE), profiles(&removed()), "noShoots"),
         (
             profiles(PROFILE),
@@ -431,7 +431,7 @@ fn missing_objects_make_the_verdict_unknown() {
         assert_eq!(
             (verdict.as_str(), code),
             (
-                if why.is_empty() {
+                if reason.is_empty() {
                     "accepted"
                 } else {
                     "notKnown"
@@ -441,8 +441,8 @@ fn missing_objects_make_the_verdict_unknown() {
             "{report:#}"
         );
         let (_, denied, report) = change.verdict(&[], &["--deny-unchecked"]);
-        assert_eq!(denied, i32::from(!why.is_empty()), "{report:#}");
-        match why {
+        assert_eq!(denied, i32::from(!reason.is_empty()), "{report:#}");
+        match reason {
             "noShoots" => assert_eq!(report["notKnown"][0]["reason"], "noShoots"),
             "unchecked" => assert!(!report["unchecked"].as_array().unwrap().is_empty()),
             _ => assert!(report["notKnown"].as_array().unwrap().is_empty()),
@@ -599,7 +599,7 @@ fn prefixes_resolve_against_the_old_profile() {
         "    - version: 1592.9.0\n      cri",
         "  machineTypes:",
     );
-    for (new, what) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
+    for (new, versions) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
         let files = |profile: &str| -> Files {
             vec![
                 ("dev/aws.yaml".to_owned(), profile.to_owned()),
@@ -615,7 +615,10 @@ fn prefixes_resolve_against_the_old_profile() {
             .iter()
             .find(|finding| finding["rule"] == "change/removed-in-use")
             .unwrap();
-        let output = format!("`{}` resolves to `{}` in the old profile", what[0], what[1]);
+        let output = format!(
+            "`{}` resolves to `{}` in the old profile",
+            versions[0], versions[1]
+        );
         assert!(
             rejection["related"]
                 .as_array()
@@ -637,18 +640,18 @@ fn prefixes_resolve_against_the_old_profile() {
         let unused: Value = serde_json::from_str(&unused.stdout).unwrap();
         let entries = unused["profiles"][0]["entries"].as_array().unwrap();
         assert!(
-            entries.iter().all(|entry| entry["name"] != what[1]),
+            entries.iter().all(|entry| entry["name"] != versions[1]),
             "{unused:#}"
         );
         let used = change.plain.run(&["uses", "old"]).stdout;
         assert!(
-            used.contains(&format!("resolved from {}", what[0])),
+            used.contains(&format!("resolved from {}", versions[0])),
             "{used}"
         );
         let csv = change.plain.run(&["uses", "old", "-f", "csv"]).stdout;
-        let row = |line: &&str| line.contains(&format!(",{},listed,", what[1]));
+        let row = |line: &&str| line.contains(&format!(",{},listed,", versions[1]));
         let row = csv.lines().find(row).unwrap();
-        let end = format!(",{},false,old/dev/web.yaml", what[0]);
+        let end = format!(",{},false,old/dev/web.yaml", versions[0]);
         assert!(row.ends_with(&end), "{csv}");
     }
 }
@@ -752,7 +755,7 @@ fn kustomize_patches_are_not_compared_as_objects() {
         );
         let (patched, changed) = (("patch.yaml", patch(5)), ("patch.yaml", patch(6)));
         let both = side(&[before.clone(), patched.clone()]);
-        for (what, old, new) in [
+        for (label, old, new) in [
             (
                 "the list changes",
                 &both,
@@ -767,18 +770,18 @@ fn kustomize_patches_are_not_compared_as_objects() {
             assert_eq!(
                 (verdict.as_str(), code),
                 (
-                    if what == "the list changes" {
+                    if label == "the list changes" {
                         "accepted"
                     } else {
                         "notKnown"
                     },
                     0
                 ),
-                "{directory}: {what}: {report:#}"
+                "{directory}: {label}: {report:#}"
             );
             assert!(
                 report["objects"].as_array().unwrap().is_empty(),
-                "{directory}: {what}: {report:#}"
+                "{directory}: {label}: {report:#}"
             );
         }
     }

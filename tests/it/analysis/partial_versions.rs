@@ -67,9 +67,9 @@ fn without(version: &str) -> String {
 fn check_removal(shoot: &str, version: &str) -> (String, bool) {
     let report = json(PROFILE, &without(version), &[("shoot.yaml", shoot)]);
     let reasons = report["notKnown"].as_array().unwrap();
-    for why in reasons {
-        assert_eq!(why["reason"], "unnamedVersions", "{report:#}");
-        let message = why["message"].as_str().unwrap();
+    for reason in reasons {
+        assert_eq!(reason["reason"], "unnamedVersions", "{report:#}");
+        let message = reason["message"].as_str().unwrap();
         assert!(message.contains(version.trim_matches('"')), "{message}");
     }
     let verdict = report["verdict"].as_str().unwrap().to_owned();

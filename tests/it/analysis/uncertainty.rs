@@ -26,7 +26,7 @@ const COMMANDS: [(&str, &str); 15] = [
     ("lsp --check", ""),
 ];
 
-/// The commands that say which objects use an entry.
+/// The commands that report which objects use an entry.
 const USAGE_COMMANDS: &[&str] = &["lint --old", "diff", "uses", "retire"];
 
 struct Scenario {

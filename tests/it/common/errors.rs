@@ -42,7 +42,7 @@ fn is_cleared_namespace(error: &Value) -> bool {
 /// Compares errors as multisets of type and field. Every supported value that an error lists must
 /// appear in the message or the help.
 pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<(), String> {
-    let normal = |field: &str| {
+    let normalise = |field: &str| {
         if any_index {
             star(field)
         } else {
@@ -58,14 +58,14 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
     {
         wanted.push((
             error["type"].as_str().unwrap().to_owned(),
-            normal(error["field"].as_str().unwrap()),
+            normalise(error["field"].as_str().unwrap()),
         ));
         for value in error["supported"].as_array().into_iter().flatten() {
             let value = value.as_str().unwrap();
             let named = found.iter().any(|finding| {
                 finding.error_type.unwrap().as_str() == error["type"]
-                    && normal(&finding.field.to_string())
-                        == normal(error["field"].as_str().unwrap())
+                    && normalise(&finding.field.to_string())
+                        == normalise(error["field"].as_str().unwrap())
                     && names(
                         &format!(
                             "{} {}",
@@ -88,7 +88,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
         .map(|finding| {
             (
                 finding.error_type.unwrap().as_str().to_owned(),
-                normal(&finding.field.to_string()),
+                normalise(&finding.field.to_string()),
             )
         })
         .collect();

@@ -71,7 +71,7 @@ pub fn formats(command: &str) -> Vec<String> {
     let values = found
         .unwrap_or_else(|| panic!("`{command}` has no --format"))
         .get_possible_values();
-    assert!(values.len() > 1, "the forms of `{command}`: {values:?}");
+    assert!(values.len() > 1, "the formats of `{command}`: {values:?}");
     values
         .iter()
         .map(|value| value.get_name().to_owned())
@@ -83,7 +83,7 @@ pub fn formats_but(command: &str, others: &[&str]) -> Vec<String> {
     let mut formats = formats(command);
     for other in others {
         let at = formats.iter().position(|format| format == other);
-        formats.remove(at.unwrap_or_else(|| panic!("`{command}` has no form {other}")));
+        formats.remove(at.unwrap_or_else(|| panic!("`{command}` has no format {other}")));
     }
     formats
 }
@@ -142,7 +142,7 @@ impl Dir {
         run_in(self.path(), args, stdin, env)
     }
 
-    /// Runs a command line returned by [`parsed`].
+    /// Runs a command line returned by [`parse_args`].
     pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
         ran(self.path(), &[], &|_| None, None, |io| {
             cpcap::cli::run_parsed(cli, io)

@@ -165,8 +165,8 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         })
         .collect();
     // The injected error changes how the Kubernetes versions merge.
-    let untouched = |string: BTreeSet<(String, String)>| -> BTreeSet<(String, String)> {
-        string
+    let untouched = |errors: BTreeSet<(String, String)>| -> BTreeSet<(String, String)> {
+        errors
             .into_iter()
             .filter(|(_, field)| !field.contains("cloudProfileSpec.kubernetes"))
             .collect()

@@ -72,8 +72,8 @@ pub fn cloudprofile(case: &Value) -> Result<(), String> {
         let expect = &case["expect"];
         let part = part(item, provider);
         let mut profile = written.clone();
-        if let Err(why) = provider.mutate(&mut profile, part.as_ref()) {
-            return refused(expect, "mutator", &why);
+        if let Err(cause) = provider.mutate(&mut profile, part.as_ref()) {
+            return refused(expect, "mutator", &cause);
         }
         same_images(expect, written, &profile)?;
         judge(provider, &profile, part.as_ref(), expect)
@@ -179,13 +179,13 @@ fn judge_child(
     let validated =
         provider.validate_child(&profile, &parent.profile, &parent.vocabulary, part.as_ref());
     match validated {
-        Err(why) => return refused(expect, "validator", &why),
+        Err(cause) => return refused(expect, "validator", &cause),
         Ok(_) if !refers_to_parent => {
             let got = json!({"by": "validator", "why": "parent"});
             return if expect["refused"] == got {
                 Ok(())
             } else {
-                Err(format!("expected {expect}, got refused {got}"))
+                Err(format!("expected {expect}, got the rejection {got}"))
             };
         }
         Ok(faults) => same_errors(expect, &faults)?,
@@ -270,8 +270,8 @@ pub fn image(case: &Value) -> Result<(), String> {
 fn answer(found: &Result<Artifact<'_>, NoArtifact>) -> Value {
     let artifact = match found {
         Ok(artifact) => artifact,
-        Err(why) => {
-            let error = match why {
+        Err(cause) => {
+            let error = match cause {
                 NoArtifact::UnknownMachineType => "unknown-machine-type",
                 NoArtifact::Absent(_) | NoArtifact::Nameless(_) | NoArtifact::Elsewhere => {
                     "not-found"
@@ -357,12 +357,12 @@ fn judge(
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     match provider.validate(&profile, &vocabulary, part) {
         Ok(faults) => same_errors(expect, &faults),
-        Err(why) => refused(expect, "validator", &why),
+        Err(cause) => refused(expect, "validator", &cause),
     }
 }
 
-fn refused(expect: &Value, by: &str, why: &Undecodable) -> Result<(), String> {
-    let got = match why {
+fn refused(expect: &Value, by: &str, cause: &Undecodable) -> Result<(), String> {
+    let got = match cause {
         Undecodable::Kind => json!({"by": by, "why": "kind"}),
         Undecodable::Value => json!({"by": by, "why": "value"}),
         Undecodable::UnknownFields(fields) => {
@@ -376,7 +376,7 @@ fn refused(expect: &Value, by: &str, why: &Undecodable) -> Result<(), String> {
     if wanted == got {
         Ok(())
     } else {
-        Err(format!("expected {expect}, got refused {got}"))
+        Err(format!("expected {expect}, got the rejection {got}"))
     }
 }
 
@@ -490,13 +490,13 @@ pub fn behind_profile(case: &Value) -> Option<Result<(), String>> {
     behind(case, "provider-cloudprofile", "/spec/bastion", json!({}))
 }
 
-/// Like [`behind_profile`], for a NamespacedCloudProfile that fails static validation.
+/// Like [`compare_deferred_on_profile`], for a NamespacedCloudProfile that fails static validation.
 pub fn behind_child(case: &Value) -> Option<Result<(), String>> {
     let limits = json!({"maxNodesTotal": -1});
     behind(case, "provider-namespaced", "/spec/limits", limits)
 }
 
-/// Like [`behind_child`], but the object fails admission against its parent.
+/// Like [`compare_deferred_on_child`], but the object fails admission against its parent.
 pub fn behind_admission(case: &Value) -> Option<Result<(), String>> {
     let unknown = json!({"versions": [
         {"version": "0.0.1", "expirationDate": "2099-01-01T00:00:00Z"},
@@ -578,7 +578,7 @@ fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(),
             };
             (by == first && is_first(&core) == (by == "validator"))
                 .then_some(())
-                .ok_or(format!("the {by} refuses, but the {first} is said to"))
+                .ok_or(format!("expected a rejection by the {by}, got the {first}"))
         }
         (None, None) => return None,
     };

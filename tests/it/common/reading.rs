@@ -2,20 +2,20 @@
 
 use cpcap::base::yaml;
 use cpcap::base::yaml::NodeValue;
-use serde_json::Value as Json;
+use serde_json::Value;
 
 /// Whether cpcap reads a case as kubectl did.
 ///
 /// # Errors
 /// Both answers, when they differ.
-pub fn agrees(case: &Json) -> Result<(), String> {
+pub fn agrees(case: &Value) -> Result<(), String> {
     let text = case["input"]["text"]
         .as_str()
         .ok_or("a case without a text")?;
     let expected = case["expect"]["documents"]
         .as_array()
         .ok_or("a case without documents")?;
-    let expected: Vec<Option<Json>> = expected
+    let expected: Vec<Option<Value>> = expected
         .iter()
         .map(|document| {
             document["json"]
@@ -36,7 +36,7 @@ pub fn agrees(case: &Json) -> Result<(), String> {
 }
 
 /// The objects that kubectl would send. The first unreadable document ends the list with `None`.
-fn sent(text: &str) -> Vec<Option<Json>> {
+fn sent(text: &str) -> Vec<Option<Value>> {
     let mut sent = Vec::new();
     for document in yaml::read(text) {
         if !document.readable() {
@@ -54,7 +54,7 @@ fn sent(text: &str) -> Vec<Option<Json>> {
     sent
 }
 
-fn same(actual: &[Option<Json>], expected: &[Option<Json>]) -> bool {
+fn same(actual: &[Option<Value>], expected: &[Option<Value>]) -> bool {
     actual.len() == expected.len()
         && actual.iter().zip(expected).all(|pair| match pair {
             (Some(actual), Some(expected)) => equal(actual, expected),
@@ -63,9 +63,9 @@ fn same(actual: &[Option<Json>], expected: &[Option<Json>]) -> bool {
 }
 
 /// Equal JSON; integers exactly, other numbers by value.
-fn equal(left: &Json, right: &Json) -> bool {
+fn equal(left: &Value, right: &Value) -> bool {
     match (left, right) {
-        (Json::Number(left), Json::Number(right)) => {
+        (Value::Number(left), Value::Number(right)) => {
             let (left, right) = (left.to_string(), right.to_string());
             let integer = |text: &str| text.parse::<i128>().ok();
             match (integer(&left), integer(&right)) {
@@ -73,14 +73,14 @@ fn equal(left: &Json, right: &Json) -> bool {
                 _ => left.parse::<f64>().ok() == right.parse::<f64>().ok(),
             }
         }
-        (Json::Array(left), Json::Array(right)) => {
+        (Value::Array(left), Value::Array(right)) => {
             left.len() == right.len()
                 && left
                     .iter()
                     .zip(right)
                     .all(|(left, right)| equal(left, right))
         }
-        (Json::Object(left), Json::Object(right)) => {
+        (Value::Object(left), Value::Object(right)) => {
             left.len() == right.len()
                 && left
                     .iter()
@@ -90,13 +90,13 @@ fn equal(left: &Json, right: &Json) -> bool {
     }
 }
 
-fn show(documents: &[Option<Json>]) -> String {
+fn show(documents: &[Option<Value>]) -> String {
     let shown: Vec<String> = documents
         .iter()
         .map(|document| {
             document
                 .as_ref()
-                .map_or("unreadable".to_owned(), Json::to_string)
+                .map_or("unreadable".to_owned(), Value::to_string)
         })
         .collect();
     format!("[{}]", shown.join(", "))

@@ -67,21 +67,21 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         },
     );
     let parents = ParentIndex::new(&profiles, &nothing, &settings.provider_rules);
-    let usable: Vec<EffectiveProfile<'_>> = profiles
+    let effective_profiles: Vec<EffectiveProfile<'_>> = profiles
         .items
         .iter()
         .filter_map(|item| EffectiveProfile::new(item, &parents, &sources))
         .map(Result::unwrap)
         .collect();
-    let matchers: Vec<Matcher<'_, '_>> = usable
+    let matchers: Vec<Matcher<'_, '_>> = effective_profiles
         .iter()
-        .map(|usable| Matcher::new(&usable.profile))
+        .map(|effective| Matcher::new(&effective.profile))
         .collect();
-    let artifacts: Vec<ProfileCatalog<'_>> = usable
+    let catalogs: Vec<ProfileCatalog<'_>> = effective_profiles
         .iter()
         .zip(&matchers)
-        .map(|(usable, matcher)| {
-            let name = usable.name();
+        .map(|(effective, matcher)| {
+            let name = effective.name();
             let identity = CatalogIdentity {
                 kind: name.kind,
                 name: name.name,
@@ -90,18 +90,18 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             ProfileCatalog::new(matcher, identity, settings.now)
         })
         .collect();
-    let known = |reference: Option<ProfileReference<'_>>, namespace: &str| {
+    let find_profile = |reference: Option<ProfileReference<'_>>, namespace: &str| {
         let Some(reference) = reference else {
             return ProfileAvailability::Nothing;
         };
-        let found = usable.iter().position(|usable| {
-            let name = usable.name();
+        let found = effective_profiles.iter().position(|effective| {
+            let name = effective.name();
             Some(name.kind) == reference.object_kind()
                 && name.name == *reference.name
                 && (name.kind == ObjectKind::CloudProfile || name.namespace == namespace)
         });
         found.map_or(ProfileAvailability::Absent { family: None }, |at| {
-            ProfileAvailability::Offer(&artifacts[at])
+            ProfileAvailability::Offer(&catalogs[at])
         })
     };
     let expect = &case["expect"];
@@ -111,7 +111,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let item = &landscape.items[0];
     let shoot = item.shoot().expect("a Shoot");
     let namespace = *item.object.meta.namespace;
-    let profile = known(shoot.profile(), namespace);
+    let profile = find_profile(shoot.profile(), namespace);
     if matches!(profile, ProfileAvailability::Absent { .. }) {
         // cpcap can only report that a nonexistent profile is missing from the input.
         return if expect["mutation"]["error"] == true {
@@ -121,9 +121,12 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         };
     }
     let before = stored.shoots().next();
-    let old = before
-        .as_ref()
-        .map(|(item, old)| (old, known(old.profile(), *item.object.meta.namespace)));
+    let old = before.as_ref().map(|(item, old)| {
+        (
+            old,
+            find_profile(old.profile(), *item.object.meta.namespace),
+        )
+    });
     let request = ShootRequest {
         profile,
         old,
@@ -154,7 +157,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             return if rejected {
                 Ok(())
             } else {
-                Err("mutation: expected a refusal without a field path".to_owned())
+                Err("mutation: expected a rejection without a field path".to_owned())
             };
         }
         wanted => return compare("mutation", &wanted["errors"], &validated.mutation),
@@ -165,11 +168,11 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         &json!(*validated.shoot.kubernetes_version),
     )?;
     same("workers", &expect["workers"], &workers(&validated.shoot))?;
-    let looked_at = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
+    let is_recorded_error = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
     let statics: Vec<ShootError<'_>> = validated
         .statics
         .iter()
-        .filter(looked_at)
+        .filter(is_recorded_error)
         .cloned()
         .collect();
     compare("static", &expect["static"], &statics)?;
@@ -182,7 +185,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         .any(|fault| fault.error.is_none());
     if expect.get("admissionError").is_some() && !rejected {
         return Err(format!(
-            "admission: expected a refusal without a field path, got {:?}",
+            "admission: expected a rejection without a field path, got {:?}",
             validated.admission
         ));
     }
@@ -291,7 +294,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     Some(match (for_mutator, agrees) {
         (1, true) => Ok(()),
         (1, false) => Err(format!("afterwards: expected {wanted:?}, got {got:?}")),
-        (count, _) => Err(format!("the mutator refuses {count} times")),
+        (count, _) => Err(format!("the mutator reported {count} errors")),
     })
 }
 
@@ -368,7 +371,7 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     Some(if unknown.is_empty() {
         Ok(())
     } else {
-        Err(format!("told {unknown:?}, recorded {recorded:?}"))
+        Err(format!("reported {unknown:?}, recorded {recorded:?}"))
     })
 }
 
@@ -379,7 +382,7 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
     let errors = |name: &str| expect[name].as_array().unwrap_or(&none).clone();
     // A static validation error prevents admission, so admission findings are marked as coming
     // later.
-    let (wanted, behind) = match &expect["mutation"] {
+    let (wanted, deferred) = match &expect["mutation"] {
         Value::Null => {
             let statics = errors("static");
             let same = |a: &Value, b: &Value| a["type"] == b["type"] && a["field"] == b["field"];
@@ -415,34 +418,37 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
         .map_err(|error| format!("findings: {error}"))?;
     // Findings that the server does not reach within a pool are marked as well.
     let is_recorded = |finding: &&Finding| {
-        behind.iter().any(|error| {
+        deferred.iter().any(|error| {
             error["type"] == finding.error_type.unwrap().as_str()
                 && error["field"] == finding.field.to_string()
         })
     };
     let late: Vec<&Finding> = late.into_iter().filter(is_recorded).collect();
-    super::errors::compare(&Value::Array(behind.clone()), &late, false)
-        .map_err(|error| format!("findings behind others: {error}"))?;
+    super::errors::compare(&Value::Array(deferred.clone()), &late, false)
+        .map_err(|error| format!("deferred findings: {error}"))?;
     let about: Vec<&Finding> = now.into_iter().chain(late).collect();
-    for error in wanted.iter().chain(&behind) {
+    for error in wanted.iter().chain(&deferred) {
         for cause in error["causes"].as_array().into_iter().flatten() {
             let cause = cause.as_str().unwrap();
             let named = about.iter().any(|finding| {
                 finding.field == error["field"].as_str().unwrap() && finding.message.contains(cause)
             });
             if !named {
-                return Err(format!("findings: {} does not say {cause}", error["field"]));
+                return Err(format!(
+                    "findings: {} does not mention {cause}",
+                    error["field"]
+                ));
             }
         }
     }
     Ok(())
 }
 
-fn same(what: &str, wanted: &Value, got: &Value) -> Result<(), String> {
+fn same(label: &str, wanted: &Value, got: &Value) -> Result<(), String> {
     if wanted == got {
         Ok(())
     } else {
-        Err(format!("{what}: expected {wanted}, got {got}"))
+        Err(format!("{label}: expected {wanted}, got {got}"))
     }
 }
 

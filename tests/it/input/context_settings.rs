@@ -197,11 +197,11 @@ fn every_command_reports_a_missing_separator() {
         &["maintain", "web.yaml", "-p", "-", "--with", "aws.yaml"],
         &["diff", "aws.yaml", "-"],
     ] {
-        let lost = dir.run_with(args, &both, &[]);
-        let output = [lost.stdout.as_str(), &lost.stderr].concat();
+        let unseparated = dir.run_with(args, &both, &[]);
+        let output = [unseparated.stdout.as_str(), &unseparated.stderr].concat();
         let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
         let code = if args[0] == "lint" { 1 } else { 2 };
-        assert_eq!(lost.exit.code(), code, "{args:?}: {output}");
+        assert_eq!(unseparated.exit.code(), code, "{args:?}: {output}");
         let reports_it = |text: &str| text.contains("`---`") || text.contains("separator");
         assert!(reports_it(&output), "{args:?}: {output}");
         let whole = dir.run_with(args, &split, &[]);
@@ -210,7 +210,7 @@ fn every_command_reports_a_missing_separator() {
     }
 }
 
-/// The error also says where the path was specified.
+/// The error also states where the path was specified.
 #[test]
 fn missing_inputs_are_reported_with_the_reason() {
     let dir = Dir::with(&[
@@ -231,7 +231,7 @@ fn missing_inputs_are_reported_with_the_reason() {
         &["table"],
         &["match", "-m", "m5.large", "-p"],
     ] {
-        for (path, why) in [
+        for (path, reason) in [
             (
                 "none",
                 "the directory contains no *.yaml, *.yml or *.json files",
@@ -252,7 +252,7 @@ fn missing_inputs_are_reported_with_the_reason() {
             let output = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
             let start = format!("cannot read {path}: ");
             assert!(
-                output.contains(&start) && output.contains(why),
+                output.contains(&start) && output.contains(reason),
                 "{command:?} {path}: {output}"
             );
             assert_eq!(ran.exit.code(), 2, "{command:?} {path}");

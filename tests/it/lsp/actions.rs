@@ -140,7 +140,9 @@ fn migration_is_offered_only_when_applicable() {
 fn the_expiration_action_matches_retire() {
     let stages = PROFILE.replace(
         "      classification: deprecated\n      expirationDate: \"2027-01-31T00:00:00Z\"\n",
-        "      lifecycle:\n      - classification: supported\n      - {classification: deprecated, startTime: \"2026-12-31T00:00:00Z\"}\n      - {classification: expired, startTime: \"2027-01-31T00:00:00Z\"}\n",
+        "      lifecycle:\n      - classification: supported\n      \
+         - {classification: deprecated, startTime: \"2026-12-31T00:00:00Z\"}\n      \
+         - {classification: expired, startTime: \"2027-01-31T00:00:00Z\"}\n",
     );
     // Remove the errors that would stop the command.
     let [text, stages] = [PROFILE, &stages].map(|text| {
@@ -153,7 +155,7 @@ fn the_expiration_action_matches_retire() {
     });
     let (date, expired) = ("expirationDate: ", "classification: expired");
     let mut available = 0;
-    for (text, mark, what, form) in [
+    for (text, mark, entry_args, form) in [
         (&text, "version: 1.31", &["kubernetes", "1.31.1"][..], date),
         (&text, "version: 1.32", &["kubernetes", "1.32.0"], date),
         (&text, "version: 1.33", &["kubernetes", "1.33.0"], date),
@@ -174,7 +176,7 @@ fn the_expiration_action_matches_retire() {
             "--now",
             "2026-11-27T00:00:00Z",
         ];
-        let ran = dir.run(&[&["retire"], what, &now].concat());
+        let ran = dir.run(&[&["retire"], entry_args, &now].concat());
         let retired = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
         let action = titled(&all, "deprecate ");
         assert_eq!(

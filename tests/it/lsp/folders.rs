@@ -157,8 +157,8 @@ fn invalid_configuration_hides_no_files() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let logged = |client: &Client| {
-        let heard = client.heard.iter();
-        heard
+        let messages = client.heard.iter();
+        messages
             .filter(|item| item["method"] == "window/logMessage")
             .count()
     };

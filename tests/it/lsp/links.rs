@@ -22,14 +22,14 @@ fn profiles_and_rules_are_linked() {
         "  cloudProfile:\n    kind: CloudProfile\n    name: shop\n",
         "  cloudProfileName: shop\n",
     );
-    let lost = SHOOT.replace("name: shop", "name: lost");
+    let orphan = SHOOT.replace("name: shop", "name: lost");
     let files = [
         ("profile.yaml", PROFILE),
         ("shoots/child.yaml", child),
         ("shoots/web.yaml", SHOOT),
         ("shoots/of-child.yaml", &child_part),
         ("shoots/legacy.yaml", &legacy),
-        ("shoots/lost.yaml", &lost),
+        ("shoots/lost.yaml", &orphan),
     ];
     let dir = Dir::with(&files);
     let mut client = Client::new(dir.path(), &json!({}));

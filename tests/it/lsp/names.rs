@@ -163,7 +163,11 @@ fn every_document_and_every_layout_is_completed() {
 fn completed_versions_satisfy_the_kubelet_constraint() {
     let profile = PROFILE
         .replace("      clasification: supported\n", "")
-        .replace("    - version: 1.0.0\n", "    - version: 1.1.0\n      kubeletVersionConstraint: \"< 1.32\"\n      capabilityFlavors:\n      - architecture: [amd64]\n    - version: 1.0.0\n");
+        .replace(
+            "    - version: 1.0.0\n",
+            "    - version: 1.1.0\n      kubeletVersionConstraint: \"< 1.32\"\n      \
+             capabilityFlavors:\n      - architecture: [amd64]\n    - version: 1.0.0\n",
+        );
     let dir = Dir::with(&[("profile.yaml", &profile), ("web.yaml", SHOOT)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), SHOOT);

@@ -99,8 +99,13 @@ fn cancelled_requests_get_only_one_response() {
     let mut all = Vec::new();
     for id in 100..140 {
         let params = json!({"textDocument": {"uri": uri}});
-        let body = json!({"jsonrpc": "2.0", "id": id, "method": "textDocument/diagnostic", "params": params})
-            .to_string();
+        let body = json!({
+            "jsonrpc": "2.0",
+            "id": id,
+            "method": "textDocument/diagnostic",
+            "params": params,
+        })
+        .to_string();
         all.extend(format!("Content-Length: {}\r\n\r\n{body}", body.len()).into_bytes());
     }
     for id in 120..140 {
@@ -161,10 +166,21 @@ fn out_of_range_positions_are_clamped() {
         // The name ends before its quote.
         let change = |from: Value, to: Value, text: &str| json!({"range": {"start": from, "end": to}, "text": text});
         let place = |character: u64| json!({"line": 2, "character": character});
-        client.tell("textDocument/didChange", &json!({
-            "textDocument": {"uri": uri, "version": 2},
-            "contentChanges": [change(place(18), place(column), "x"), change(json!({"line": 3, "character": 7}), json!({"line": 3, "character": 10}), "type")],
-        }));
+        let changes = [
+            change(place(18), place(column), "x"),
+            change(
+                json!({"line": 3, "character": 7}),
+                json!({"line": 3, "character": 10}),
+                "type",
+            ),
+        ];
+        client.tell(
+            "textDocument/didChange",
+            &json!({
+                "textDocument": {"uri": uri, "version": 2},
+                "contentChanges": changes,
+            }),
+        );
         let answer = client.ask(
             "textDocument/diagnostic",
             &json!({"textDocument": {"uri": uri}}),

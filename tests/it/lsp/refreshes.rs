@@ -35,8 +35,8 @@ fn changes_in_other_files_trigger_all_refreshes() {
                 "position": {"line": 0, "character": 0},
             }),
         );
-        let heard = client.heard.drain(..);
-        let methods = heard.filter_map(|item| item["method"].as_str().map(str::to_owned));
+        let messages = client.heard.drain(..);
+        let methods = messages.filter_map(|item| item["method"].as_str().map(str::to_owned));
         let all: Vec<String> = methods.filter(|item| item.ends_with("/refresh")).collect();
         all
     };

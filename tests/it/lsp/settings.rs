@@ -20,7 +20,7 @@ fn documented_configurations_are_valid() {
     let json = blocks("json");
     for block in &json {
         let settings: Value =
-            serde_json::from_str(block).unwrap_or_else(|why| panic!("{why}\n{block}"));
+            serde_json::from_str(block).unwrap_or_else(|error| panic!("{error}\n{block}"));
         assert!(settings.to_string().contains("cpcap"), "{block}");
     }
     let lisp = blocks("elisp");

@@ -38,13 +38,13 @@ fn codes(report: &Value) -> Vec<&str> {
 
 #[test]
 fn workspace_diagnostics_match_lint() {
-    let lost = SHOOT
+    let orphan = SHOOT
         .replace("name: shop", "name: lost")
         .replace("name: web", "name: lost");
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("shoots/web.yaml", SHOOT),
-        ("shoots/lost.yaml", &lost),
+        ("shoots/lost.yaml", &orphan),
         ("other.yaml", "a: 1\n"),
     ]);
     let mut client = Client::new(dir.path(), &json!({}));
@@ -254,8 +254,8 @@ fn renames_do_not_depend_on_files() {
                 let all = files.values().map(|edits| edits.as_array().unwrap().len());
                 all.sum::<usize>()
             });
-            let why = answer["error"]["message"].as_str().map(str::to_owned);
-            answers.push((edits, why));
+            let error_message = answer["error"]["message"].as_str().map(str::to_owned);
+            answers.push((edits, error_message));
         }
         rejected += usize::from(answers[0].1.is_some());
         assert_eq!(answers[0], answers[1], "{mark}");

@@ -237,7 +237,7 @@ fn clean(args: &[&str], ran: &Ran) {
 fn everything() -> (Dir, String) {
     let dir = Dir::new();
     let odd = "\u{1b}[35m\u{7}\u{202e}\u{200b}\u{9b}\u{e0041}\n\tz";
-    let name = |what: &str| format!("all/{what}{odd}.yaml");
+    let name = |stem: &str| format!("all/{stem}{odd}.yaml");
     dir.write(&name("profile"), filled(PROFILE));
     dir.write(&name("child"), filled(CHILD));
     dir.write(&name("shoots"), filled(SHOOTS));
@@ -365,7 +365,7 @@ fn no_hidden_character_reaches_a_terminal() {
     let for_people = formats_but("add", &["json"]);
     assert_eq!(for_people, formats_but("retire", &["csv", "json"]));
     let (image, large, old) = (word("linux"), word("large"), word("1.29.0-"));
-    for (command, what) in [
+    for (command, entry_args) in [
         ("retire", &["kubernetes", "1.30.3"][..]),
         ("retire", &["kubernetes", &old]),
         ("retire", &["image", &image, "2.0.0"]),
@@ -381,9 +381,9 @@ fn no_hidden_character_reaches_a_terminal() {
             for format in &for_people {
                 let format = ["--format", format.as_str()];
                 let input = ["-p", profile, "--with", "all"];
-                commands.push([&[command], what, &input, &format].concat());
+                commands.push([&[command], entry_args, &input, &format].concat());
             }
-            commands.push([&[command], what, &["-p", profile, "--diff"]].concat());
+            commands.push([&[command], entry_args, &["-p", profile, "--diff"]].concat());
         }
     }
     // The migrated manifest is machine-readable too.

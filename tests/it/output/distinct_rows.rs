@@ -199,13 +199,13 @@ fn duplicate_names_are_distinguishable() {
         let args: Vec<&str> = line.split_whitespace().collect();
         let ran = run_at(dir.path(), &args, "", &[], Some(400));
         assert!(!ran.stdout.is_empty(), "{line}: {}", ran.stderr);
-        let mut repeated = |what: &str, lines: &[&str]| {
+        let mut repeated = |label: &str, lines: &[&str]| {
             let mut known = BTreeMap::new();
             lines
                 .iter()
                 .for_each(|line| *known.entry(*line).or_insert(0) += 1);
             for (row, times) in known.into_iter().filter(|(_, times)| *times > 1) {
-                writeln!(faults, "{line}: {times} {what} {row}").unwrap();
+                writeln!(faults, "{line}: {times} {label} {row}").unwrap();
             }
         };
         for rows in tables(&ran.stdout) {

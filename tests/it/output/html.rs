@@ -376,8 +376,17 @@ fn hostile_profile(name: &str) -> String {
     let names = hostile();
     let versions: Vec<Value> = names
         .iter()
-        .map(|name| json!({"version": name, "cri": [{"name": "containerd"}], "classification": name,
-            "capabilityFlavors": [{"architecture": ["amd64"], name.as_str(): [name]}, {"architecture": ["arm64"]}]}))
+        .map(|name| {
+            json!({
+                "version": name,
+                "cri": [{"name": "containerd"}],
+                "classification": name,
+                "capabilityFlavors": [
+                    {"architecture": ["amd64"], name.as_str(): [name]},
+                    {"architecture": ["arm64"]},
+                ],
+            })
+        })
         .collect();
     let regions: Vec<Value> = names
         .iter()
@@ -614,8 +623,8 @@ fn too_many_pairs_are_left_to_match() {
     assert!(few["documents"].as_array().unwrap().len() > 20 && few["unexplained"].is_null());
     let many = page(101, 100);
     assert_eq!(many["documents"].as_array().unwrap().len(), 0);
-    let why = many["unexplained"].as_str().unwrap();
-    assert!(why.contains("10100 distinct combinations"), "{why}");
+    let reason = many["unexplained"].as_str().unwrap();
+    assert!(reason.contains("10100 distinct combinations"), "{reason}");
 }
 
 /// Calendars are limited in size, but their tables list every version.

@@ -15,7 +15,7 @@ fn run(line: &str) -> String {
 }
 
 #[test]
-fn a_calendar_ends_with_its_range_and_says_where_it_starts() {
+fn a_calendar_ends_with_its_range_and_states_its_start() {
     let line = "maintain --format html -p testdata/maintain/profile.yaml";
     let whole = run(line);
     assert!(whole.contains(" now: "), "{}", text(&whole));
@@ -168,12 +168,17 @@ fn fleet_page(command: &str) -> String {
 fn the_fleet_page_starts_with_the_summary_and_a_chart() {
     let page = fleet_page("maintain --until 120d");
     let positions = [
-        "4 Shoots, by worst outcome: 0 failing, 2 force-updated, 1 updated automatically, 1 unchanged",
-        r#"aria-label="next window: 1 updated automatically; 2027-01-08: 2 force-updated; 2027-03-19: 1 force-updated""#,
+        "4 Shoots, by worst outcome: 0 failing, 2 force-updated, 1 updated automatically, \
+         1 unchanged",
+        "aria-label=\"next window: 1 updated automatically; 2027-01-08: 2 force-updated; \
+         2027-03-19: 1 force-updated\"",
         "<h3>Forced updates</h3>",
         r#"<details class="shoot"><summary>"#,
     ]
-    .map(|part| page.find(part).unwrap_or_else(|| panic!("{part}: {}", text(&page))));
+    .map(|part| {
+        page.find(part)
+            .unwrap_or_else(|| panic!("{part}: {}", text(&page)))
+    });
     assert!(positions.is_sorted(), "{positions:?}");
     assert_eq!(page.matches(r#"<details class="shoot">"#).count(), 4);
     let one = fleet_page("maintain --shoot garden-shop/web");

@@ -123,7 +123,7 @@ fn every_command_at_every_width() {
     assert!(wrong.is_empty(), "lines that are too long:\n{wrong}");
 }
 
-/// A narrow output has all words of the wide one, and breaks none that would fit.
+/// Narrow output has every word of wide output, and breaks only words that are too long.
 #[test]
 #[ignore = "slow sweep"]
 fn words_that_fit_are_never_broken() {
@@ -133,13 +133,13 @@ fn words_that_fit_are_never_broken() {
         for width in [60, 80, 100] {
             let narrow = run(args, width);
             let words: BTreeSet<&str> = narrow.split_whitespace().collect();
-            let is_lost = |word: &&str| {
+            let is_missing = |word: &&str| {
                 // The stacked layout omits these headings.
                 let is_heading = ["Pool", "ID", "Object", "Date", "Field", "Rule"].contains(word);
                 let is_word = !is_heading && word.starts_with(|c: char| c.is_alphanumeric());
                 is_word && word.width() <= width / 3 && !words.contains(word)
             };
-            for word in wide.split_whitespace().filter(is_lost) {
+            for word in wide.split_whitespace().filter(is_missing) {
                 writeln!(wrong, "{name} {width}: {word}").unwrap();
             }
         }

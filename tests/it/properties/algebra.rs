@@ -66,8 +66,8 @@ fn bitsets_agree_with_lists() {
             .map(|flavor| naive_defaulted(&naive, flavor))
             .collect();
         with_profile(&vocabulary, &machine, &flavors, |profile| {
-            let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = BitLayout::new(&words);
+            let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+            let layout = BitLayout::new(&parsed_vocabulary);
             let (machine_row, flavor_rows) = rows(profile, &layout);
             for (row, naive) in flavor_rows.iter().zip(&naive_flavors) {
                 assert_eq!(
@@ -120,8 +120,8 @@ fn defaulting_is_idempotent() {
             .map(|(name, values)| (name, json!(values)))
             .collect();
         with_profile(&vocabulary, &machine, &json!([once]), |profile| {
-            let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = BitLayout::new(&words);
+            let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+            let layout = BitLayout::new(&parsed_vocabulary);
             let (written, defaulted) = rows(profile, &layout);
             assert_eq!(written, defaulted[0]);
         });
@@ -138,8 +138,8 @@ fn the_order_of_flavors_never_matters() {
             flavors(&mut rng),
         );
         with_profile(&vocabulary, &machine, &flavors, |profile| {
-            let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = BitLayout::new(&words);
+            let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+            let layout = BitLayout::new(&parsed_vocabulary);
             let (machine, rows) = rows(profile, &layout);
             let mut order: Vec<usize> = (0..rows.len()).collect();
             rng.shuffle(&mut order);
@@ -172,8 +172,8 @@ fn adding_a_flavor_never_makes_a_version_incompatible() {
         );
         let compatible = |flavors: &Value| {
             with_profile(&vocabulary, &machine, flavors, |profile| {
-                let words = Vocabulary::new(&profile.machine_capabilities);
-                let layout = BitLayout::new(&words);
+                let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+                let layout = BitLayout::new(&parsed_vocabulary);
                 let (machine, rows) = rows(profile, &layout);
                 choose_flavor(&layout, &machine, &rows) != SelectionOutcome::Nothing
             })
@@ -190,8 +190,8 @@ fn the_joint_intersection_is_not_the_pairwise_one() {
     let vocabulary = json!([{"name": "A", "values": ["x", "y", "z"]}]);
     let flavors = json!([{"A": ["x", "y"]}, {"A": ["y", "z"]}, {"A": ["x", "z"]}]);
     with_profile(&vocabulary, &json!({}), &flavors, |profile| {
-        let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = BitLayout::new(&words);
+        let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+        let layout = BitLayout::new(&parsed_vocabulary);
         let (_, rows) = rows(profile, &layout);
         for pair in [
             [&rows[0], &rows[1]],
@@ -211,8 +211,8 @@ fn a_flavor_with_more_values_wins_contrary_to_the_guide() {
     let vocabulary = json!([{"name": "storage", "values": ["NVMe", "SCSI"]}, {"name": "network", "values": ["fast", "slow"]}]);
     let flavors = json!([{"storage": ["NVMe"], "network": ["fast"]}, {"storage": ["NVMe", "SCSI"], "network": ["slow"]}]);
     with_profile(&vocabulary, &json!({}), &flavors, |profile| {
-        let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = BitLayout::new(&words);
+        let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
+        let layout = BitLayout::new(&parsed_vocabulary);
         let (machine, rows) = rows(profile, &layout);
         assert_eq!(
             choose_flavor(&layout, &machine, &rows),

@@ -1,7 +1,6 @@
-//! Properties of all commands, asked of the examples, of public files and of generated objects: what
-//! is printed reads as what was meant, and nothing depends on how files, lists and maps are ordered.
-//! A case that fails prints its seed and its texts. The targets of `fuzz/targets` have further ones,
-//! which are asked here of whole files.
+//! Properties of all commands on the examples, public files and generated objects: output
+//! round-trips, and does not depend on the order of files, lists or maps. A failing case prints its
+//! seed and its input. The invariants in `fuzz/targets` are also checked on whole files.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -15,29 +14,24 @@ use crate::common::{Dir, files_below, recorded};
 use crate::properties::corpus::targets::tape::Tape;
 use crate::properties::corpus::targets::{TARGETS, generated, named};
 
-/// Asks of many cases by several threads, and says how many there were.
-fn each<T: Sync>(cases: &[T], ask: impl Fn(&T) + Sync) {
+/// Checks the cases on several threads.
+fn each<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
     let next = AtomicUsize::new(0);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
                 while let Some(case) = cases.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    ask(case);
+                    check(case);
                 }
             });
         }
     });
 }
 
-/// So many seeds; a slow build takes a part.
-fn seeds(all: u64, slow_build_factor: u64) -> Vec<u64> {
-    (0..if recorded::all_cases() {
-        all
-    } else {
-        slow_build_factor
-    })
-        .collect()
+/// Returns `all` seeds, or `sample` seeds in a debug build.
+fn seeds(all: u64, sample: u64) -> Vec<u64> {
+    (0..if recorded::all_cases() { all } else { sample }).collect()
 }
 
 fn tape(seed: u64) -> Vec<u8> {
@@ -63,7 +57,7 @@ fn objects(seed: u64) -> Vec<Value> {
     objects
 }
 
-/// Files that people wrote: the examples, and public ones where they are.
+/// The example files, and the public manifests if they are available.
 fn written() -> Vec<(String, String)> {
     let mut paths = Vec::new();
     for folder in [
@@ -88,7 +82,7 @@ fn written() -> Vec<(String, String)> {
         .collect()
 }
 
-/// The findings of `lint` as they stand in JSON.
+/// The JSON findings of `lint`.
 fn findings(dir: &Dir, files: &[&str]) -> Vec<Value> {
     let ran = dir.run(&[&["lint", "-f", "json", "--level", "note"], files].concat());
     let report: Value =
@@ -96,7 +90,7 @@ fn findings(dir: &Dir, files: &[&str]) -> Vec<Value> {
     report["findings"].as_array().unwrap().clone()
 }
 
-/// What findings say, without where they stand.
+/// The sorted contents of the findings, without their locations.
 fn said(findings: &[Value]) -> Vec<String> {
     let keys = [
         "rule",
@@ -110,13 +104,13 @@ fn said(findings: &[Value]) -> Vec<String> {
         "name",
         "afterwards",
     ];
-    let said = |finding: &Value| keys.map(|key| finding[key].to_string()).join(" ");
-    let mut all: Vec<String> = findings.iter().map(said).collect();
+    let describe = |finding: &Value| keys.map(|key| finding[key].to_string()).join(" ");
+    let mut all: Vec<String> = findings.iter().map(describe).collect();
     all.sort();
     all
 }
 
-/// A message with the flavors that it quotes in one order: they stand in it as in the text.
+/// Sorts the capabilities of each flavor in a message, which quotes them in source order.
 fn without_order(message: &str) -> String {
     let mut out = String::new();
     for part in message.split_inclusive('}') {
@@ -141,7 +135,7 @@ fn lines(objects: &[Value]) -> String {
 
 #[test]
 #[ignore = "slow sweep"]
-fn written_files_keep_the_promises_about_texts() {
+fn example_files_satisfy_the_fuzz_invariants() {
     let files = written();
     let targets = [
         "readers",
@@ -155,7 +149,7 @@ fn written_files_keep_the_promises_about_texts() {
     for (path, text) in &files {
         cases.extend(targets.map(|name| (name, path, text.clone())));
     }
-    // Those about two texts: each file with the next one.
+    // Targets with two inputs get each file and the next one.
     for pair in files.windows(2) {
         let both = format!("{}\n=====\n{}", pair[0].1, pair[1].1);
         cases.push(("diff", &pair[0].0, both.clone()));
@@ -164,14 +158,14 @@ fn written_files_keep_the_promises_about_texts() {
         cases.push(("maintenance", &pair[0].0, both));
     }
     each(&cases, |(name, path, text)| {
-        let outcome = (named(name).unwrap().ask)(text.as_bytes());
+        let outcome = (named(name).unwrap().check)(text.as_bytes());
         assert_eq!(outcome, Ok(()), "{name}: {path}");
     });
 }
 
 #[test]
 #[ignore = "slow sweep"]
-fn generated_objects_keep_every_promise() {
+fn generated_objects_satisfy_the_fuzz_invariants() {
     let mut cases = Vec::new();
     for target in TARGETS {
         let (all, some) = match target.name {
@@ -183,7 +177,7 @@ fn generated_objects_keep_every_promise() {
     }
     each(&cases, |(target, seed)| {
         let input = [vec![1], tape(*seed)].concat();
-        let outcome = (target.ask)(&input);
+        let outcome = (target.check)(&input);
         assert_eq!(outcome, Ok(()), "{}, seed {seed}", target.name);
     });
 }
@@ -228,7 +222,7 @@ fn the_order_of_files_changes_no_output() {
     });
 }
 
-/// The objects of a seed as a text, and the same with other orders of keys.
+/// Serializes the objects of a seed twice, with different key orders.
 fn orders(seed: u64) -> [String; 2] {
     let mut rng = Rng::with_seed(seed);
     let objects = objects(seed);
@@ -240,8 +234,8 @@ fn orders(seed: u64) -> [String; 2] {
     [lines(&objects), other]
 }
 
-/// An answer without what the order of keys may change: places, the order of what it lists, and
-/// which of several causes it names.
+/// Removes what may depend on key order: locations, the order of lists, and which of several causes
+/// is named.
 fn without_places(answer: Value) -> Value {
     match answer {
         Value::Object(map) => {
@@ -351,8 +345,7 @@ fn a_list_has_the_findings_of_its_items() {
     });
 }
 
-/// The program itself, with one processor and with all: its threads take turns in other ways.
-/// `outside::limits` has one without threads.
+/// Runs the binary on one processor and on all, so that its threads are scheduled differently.
 #[test]
 #[ignore = "slow sweep"]
 fn one_processor_changes_no_output() {
@@ -397,7 +390,7 @@ fn one_processor_changes_no_output() {
 }
 
 #[test]
-fn what_render_prints_is_what_it_means() {
+fn render_prints_equivalent_yaml_and_json() {
     let rendered = AtomicUsize::new(0);
     each(&seeds(600, 30), |seed| {
         let objects = objects(*seed);
@@ -419,8 +412,8 @@ fn what_render_prints_is_what_it_means() {
                 document.tree.to_json(document.tree.root().unwrap())
             })
             .collect();
-        let json: Value =
-            serde_json::from_str(&json).unwrap_or_else(|why| panic!("seed {seed}: {why}\n{json}"));
+        let json: Value = serde_json::from_str(&json)
+            .unwrap_or_else(|error| panic!("seed {seed}: {error}\n{json}"));
         let others = match json.get("items").or(Some(&json)) {
             Some(Value::Array(items)) => items.clone(),
             _ => vec![json.clone()],
@@ -433,9 +426,9 @@ fn what_render_prints_is_what_it_means() {
     assert!(rendered > if recorded::all_cases() { 500 } else { 5 });
 }
 
-/// What is filled in is there when it is read again, and nothing is left to fill in.
+/// Resolving a resolved Shoot changes nothing.
 #[test]
-fn what_resolve_writes_is_complete() {
+fn resolve_is_idempotent() {
     let written = AtomicUsize::new(0);
     each(&seeds(600, 30), |seed| {
         let objects = objects(*seed);
@@ -474,9 +467,9 @@ fn what_resolve_writes_is_complete() {
     assert!(written > if recorded::all_cases() { 300 } else { 5 });
 }
 
-/// A migrated profile has nothing left to migrate, and the server finds no more wrong with it.
+/// Migration is idempotent and introduces no errors.
 #[test]
-fn what_migrate_writes_is_migrated() {
+fn migrate_is_idempotent() {
     let migrated = AtomicUsize::new(0);
     each(&seeds(1_000, 60), |seed| {
         let objects = objects(*seed);
@@ -491,7 +484,7 @@ fn what_migrate_writes_is_migrated() {
             let errors = all.iter().filter(|finding| finding["severity"] == "error");
             errors.map(|finding| finding["rule"].to_string()).collect()
         };
-        // An empty output would mean that it refuses its own text.
+        // An empty output would mean that `migrate` rejects its own output.
         let second = dir.run(&["migrate", "again.yaml"]);
         assert_eq!(
             (second.exit.code(), &second.stdout),

@@ -376,7 +376,7 @@ fn equivalent_profiles_select_the_same_images() {
         assert_eq!(
             undecided > 50,
             matches!(form.provider, "gcp" | "azure"),
-            "{}: {undecided} cannot be told apart",
+            "{}: {undecided} are ambiguous",
             form.provider
         );
     }

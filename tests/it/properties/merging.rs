@@ -69,7 +69,7 @@ fn an_empty_child_fills_in_architectures_and_changes_nothing_else() {
                         && merged
                             .machine_types
                             .iter()
-                            .all(|of| of.architecture.is_some()),
+                            .all(|machine_type| machine_type.architecture.is_some()),
                     "{}",
                     case["id"]
                 );

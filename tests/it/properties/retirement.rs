@@ -138,17 +138,17 @@ impl Shoot {
     }
 
     /// The pools that use an entry. An empty name represents the whole Shoot.
-    fn uses(&self, what: &str, name: &str) -> Vec<&str> {
+    fn uses(&self, entry_kind: &str, name: &str) -> Vec<&str> {
         let pools = ["a", "b"].into_iter().zip(&self.pools);
         let pool = |(pool, (machine, image)): (&'static str, &(&str, String))| {
-            let used = if what == "image" {
+            let used = if entry_kind == "image" {
                 image.as_str()
             } else {
                 machine
             };
             (used == name).then_some(pool)
         };
-        match what {
+        match entry_kind {
             "kubernetes" => (self.kubernetes == name)
                 .then_some("")
                 .into_iter()
@@ -200,7 +200,7 @@ fn does(window: &Value) -> Vec<[String; 5]> {
 #[ignore = "slow sweep"]
 fn the_plan_matches_maintenance_on_each_date() {
     let mut rng = Rng::with_seed(41);
-    let (mut windows, mut moved, mut failed, mut child_part) = (0, 0, 0, 0);
+    let (mut windows, mut moved, mut failed, mut child_windows) = (0, 0, 0, 0);
     // Windows in which the first edit matters.
     let mut differ = 0;
     let mut kinds = BTreeSet::new();
@@ -214,7 +214,7 @@ fn the_plan_matches_maintenance_on_each_date() {
             ("child.yaml", &child(&mut rng)),
             ("shoots.yaml", &texts.join("---\n")),
         ]);
-        let (what, names): (&str, Vec<&str>) = match rng.u8(..5) {
+        let (entry_kind, names): (&str, Vec<&str>) = match rng.u8(..5) {
             0 | 1 => ("kubernetes", vec![rng.choice(&KUBERNETES[1..]).unwrap()]),
             2 | 3 => ("image", vec!["linux", rng.choice(IMAGES).unwrap()]),
             _ => ("machine-type", vec![rng.choice(TYPES).unwrap()]),
@@ -231,7 +231,7 @@ fn the_plan_matches_maintenance_on_each_date() {
             "shoots.yaml",
         ];
         let retire =
-            |more: &[&str]| dir.run(&[&["retire", what], &names[..], &with, more].concat());
+            |more: &[&str]| dir.run(&[&["retire", entry_kind], &names[..], &with, more].concat());
         let with_notice: &[&str] = if rng.bool() {
             &["--notice", notice]
         } else {
@@ -248,20 +248,20 @@ fn the_plan_matches_maintenance_on_each_date() {
         let name = names[names.len() - 1];
         let users: Vec<(&str, Vec<&str>)> = shoots
             .iter()
-            .map(|shoot| (shoot.name.as_str(), shoot.uses(what, name)))
+            .map(|shoot| (shoot.name.as_str(), shoot.uses(entry_kind, name)))
             .filter(|(_, pools)| !pools.is_empty())
             .collect();
         let planned = plan["shoots"].as_array().unwrap();
         assert_eq!(planned.len(), users.len(), "{plan}");
         for (user, (name, pools)) in planned.iter().zip(users) {
             assert_eq!(user["maintenance"]["name"], name);
-            let findings: Vec<&str> = user["pools"]
+            let planned_pools: Vec<&str> = user["pools"]
                 .as_array()
                 .unwrap()
                 .iter()
                 .map(|pool| pool.as_str().unwrap())
                 .collect();
-            assert_eq!(findings, if pools == [""] { vec![] } else { pools });
+            assert_eq!(planned_pools, if pools == [""] { vec![] } else { pools });
             let mut shoot = shoots
                 .iter()
                 .find(|shoot| shoot.name == name)
@@ -284,11 +284,14 @@ fn the_plan_matches_maintenance_on_each_date() {
                 ];
                 let then = json(&dir.run(&args));
                 let now = &then["shoots"][0]["windows"][0];
-                assert_eq!(does(now), does(window), "{what} {name} {at}\n{plan}");
+                assert_eq!(does(now), does(window), "{entry_kind} {name} {at}\n{plan}");
                 assert_eq!(now["fails"], window["fails"]);
                 failed += usize::from(window["fails"] == true);
-                moved += does(window).iter().filter(|doe| !doe[3].is_empty()).count();
-                child_part += usize::from(shoot.profile.contains("Namespaced"));
+                moved += does(window)
+                    .iter()
+                    .filter(|action| !action[3].is_empty())
+                    .count();
+                child_windows += usize::from(shoot.profile.contains("Namespaced"));
                 if edited {
                     let args = args.map(|arg| {
                         if arg == "profile.yaml" {
@@ -303,16 +306,16 @@ fn the_plan_matches_maintenance_on_each_date() {
                 windows += 1;
                 shoot.apply(window);
             }
-            kinds.insert((what, edited));
+            kinds.insert((entry_kind, edited));
         }
     }
     assert!(
         windows > 100
             && moved > 60
             && failed > 30
-            && child_part > 50
+            && child_windows > 50
             && differ > 10
             && kinds.len() == 5,
-        "{windows} {moved} {failed} {child_part} {differ} {kinds:?}"
+        "{windows} {moved} {failed} {child_windows} {differ} {kinds:?}"
     );
 }

@@ -217,8 +217,10 @@ fn vocabulary() -> Value {
 
 #[test]
 fn equal_causes_are_one_finding() {
-    let versions: Value =
-        (0..50).map(|n| json!({"version": format!("{n}.0.0"), "capabilityFlavors": [storage(&["a"]), storage(&["a"])]})).collect();
+    let flavors = [storage(&["a"]), storage(&["a"])];
+    let versions: Value = (0..50)
+        .map(|n| json!({"version": format!("{n}.0.0"), "capabilityFlavors": flavors}))
+        .collect();
     let machines: Value = (0..50)
         .map(|n| machine_type(&format!("m{n}"), storage(&["a"])))
         .collect();

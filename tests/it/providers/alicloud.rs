@@ -268,16 +268,19 @@ fn errors_point_at_the_value_or_the_nearest_key() {
 #[test]
 fn strict_decoding() {
     let decode = |part: &str| {
-        undecodable("alicloud", part, Webhook::Validator).map(|why| format!("{why:?}"))
+        undecodable("alicloud", part, Webhook::Validator).map(|error| format!("{error:?}"))
     };
-    let why = |fields: &str| decode(&version(fields));
+    let decode_error = |fields: &str| decode(&version(fields));
     let architecture = "regions: [{name: eu, id: a, architecture: amd64}]";
     assert_eq!(
-        why(architecture).unwrap(),
+        decode_error(architecture).unwrap(),
         "UnknownFields([\"machineImages[0].versions[0].regions[0].architecture\"])"
     );
-    assert_eq!(why("regions: [{name: eu, id: 1}]").unwrap(), "Value");
-    assert_eq!(why(OLD), None);
+    assert_eq!(
+        decode_error("regions: [{name: eu, id: 1}]").unwrap(),
+        "Value"
+    );
+    assert_eq!(decode_error(OLD), None);
     // There is no WorkerConfig.
     let header = "apiVersion: alicloud.provider.extensions.gardener.cloud/v1alpha1, kind";
     assert_eq!(

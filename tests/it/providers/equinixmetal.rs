@@ -20,14 +20,14 @@ fn equinixmetal_has_no_webhook() {
 
 #[test]
 fn decoding_is_strict() {
-    let why = |config: &str| undecodable("equinixmetal", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("equinixmetal", config, Webhook::Validator);
     assert_eq!(
-        why(&config("image: i")),
+        decode_error(&config("image: i")),
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].versions[0].image".to_owned()
         ]))
     );
-    assert_eq!(why(&config("id: i, ipxeScriptUrl: u")), None);
+    assert_eq!(decode_error(&config("id: i, ipxeScriptUrl: u")), None);
 }
 
 #[test]

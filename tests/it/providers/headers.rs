@@ -269,7 +269,8 @@ fn an_empty_version_list_is_preserved() {
     for provider in STRICT {
         let merged = |versions: &str| {
             let own = format!("    machineImages: [{{name: gl{versions}}}]\n");
-            merged_part(provider, ["", ""], ["    machineImages: []\n", &own])["machineImages"][0]["versions"].clone()
+            let config = merged_part(provider, ["", ""], ["    machineImages: []\n", &own]);
+            config["machineImages"][0]["versions"].clone()
         };
         assert_eq!(
             merged(", versions: []"),

@@ -9,23 +9,26 @@ const IMAGES: &str =
 
 #[test]
 fn decoding_is_strict() {
-    let why = |config: &str| undecodable("ionos", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("ionos", config, Webhook::Validator);
     assert_eq!(
-        why("    machineImages: [{name: gl, foo: 1}]\n"),
+        decode_error("    machineImages: [{name: gl, foo: 1}]\n"),
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].foo".to_owned()
         ]))
     );
-    assert_eq!(why("    regions: [{name: 1}]\n"), Some(Undecodable::Value));
     assert_eq!(
-        why("  providerConfig: {machineImages: []}\n"),
+        decode_error("    regions: [{name: 1}]\n"),
+        Some(Undecodable::Value)
+    );
+    assert_eq!(
+        decode_error("  providerConfig: {machineImages: []}\n"),
         Some(Undecodable::Kind)
     );
     let rest = "    regions: \
         [{name: de, machineImages: [{name: gl, versions: [{version: 1.0.0}]}]}]\n    \
         defaultClassStoragePolicyName: p\n    machineTypeOptions: [{name: t, any: 1}]\n    \
         dockerDaemonOptions: {any: 1}\n";
-    assert_eq!(why(&format!("{IMAGES}{rest}")), None);
+    assert_eq!(decode_error(&format!("{IMAGES}{rest}")), None);
 }
 
 #[test]

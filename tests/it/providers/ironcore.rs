@@ -26,20 +26,23 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_rejects_flavors() {
-    let why = |config: &str| undecodable("ironcore", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("ironcore", config, Webhook::Validator);
     let unknown = Undecodable::UnknownFields(vec![
         "machineImages[0].versions[0].capabilityFlavors".to_owned(),
     ]);
-    assert_eq!(why(&config("capabilityFlavors: []")), Some(unknown));
-    assert_eq!(why(&config("image: 1")), Some(Undecodable::Value));
     assert_eq!(
-        why("  providerConfig: {machineImages: []}\n"),
+        decode_error(&config("capabilityFlavors: []")),
+        Some(unknown)
+    );
+    assert_eq!(decode_error(&config("image: 1")), Some(Undecodable::Value));
+    assert_eq!(
+        decode_error("  providerConfig: {machineImages: []}\n"),
         Some(Undecodable::Kind)
     );
     let all = "    regionConfigs: \
         [{name: eu, server: 'https://s', certificateAuthorityData: YQ==}]\n    storageClasses: \
         {default: {name: fast, type: ssd}, additional: [{name: slow, type: hdd}]}\n";
-    assert_eq!(why(&format!("{MAPPED}{all}")), None);
+    assert_eq!(decode_error(&format!("{MAPPED}{all}")), None);
 }
 
 #[test]

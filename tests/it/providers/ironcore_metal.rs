@@ -43,19 +43,19 @@ fn provider_regions_and_machine_types_are_not_validated() {
     );
     let child = child_validator("ironcore-metal", IMAGE, &entries(&[OLD]), "", more);
     assert!(child.is_empty(), "{child:?}");
-    let why = |config: &str| undecodable("ironcore-metal", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("ironcore-metal", config, Webhook::Validator);
     assert_eq!(
-        why("    regionConfigs: [{zone: a}]\n"),
+        decode_error("    regionConfigs: [{zone: a}]\n"),
         Some(Undecodable::UnknownFields(vec![
             "regionConfigs[0].zone".to_owned()
         ]))
     );
     assert_eq!(
-        why("    machineTypes: [{serverLabels: {a: 1}}]\n"),
+        decode_error("    machineTypes: [{serverLabels: {a: 1}}]\n"),
         Some(Undecodable::Value)
     );
     assert_eq!(
-        why("  providerConfig: {machineImages: []}\n"),
+        decode_error("  providerConfig: {machineImages: []}\n"),
         Some(Undecodable::Kind)
     );
 }

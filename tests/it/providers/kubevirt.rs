@@ -29,19 +29,22 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_ignores_unknown_fields() {
-    let why = |config: &str| undecodable("kubevirt", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("kubevirt", config, Webhook::Validator);
     assert_eq!(
-        why(
+        decode_error(
             "    foo: bar\n    machineTypes: [{name: t, limits: {any: 1}}]\n    machineImages: \
              [{name: gl, image: i}]\n"
         ),
         None
     );
     assert_eq!(
-        why("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
+        decode_error("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
         Some(Undecodable::Value)
     );
-    assert_eq!(why("  providerConfig: {}\n"), Some(Undecodable::Kind));
+    assert_eq!(
+        decode_error("  providerConfig: {}\n"),
+        Some(Undecodable::Kind)
+    );
 }
 
 #[test]

@@ -36,22 +36,22 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_is_strict() {
-    let why = |config: &str| undecodable("local", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("local", config, Webhook::Validator);
     assert_eq!(
-        why("    machineImages: [{name: gl, regions: []}]\n"),
+        decode_error("    machineImages: [{name: gl, regions: []}]\n"),
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].regions".to_owned()
         ]))
     );
     assert_eq!(
-        why("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
+        decode_error("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
         Some(Undecodable::Value)
     );
     assert_eq!(
-        why("  providerConfig: {machineImages: []}\n"),
+        decode_error("  providerConfig: {machineImages: []}\n"),
         Some(Undecodable::Kind)
     );
-    assert_eq!(why("    loadBalancer: {image: envoy}\n"), None);
+    assert_eq!(decode_error("    loadBalancer: {image: envoy}\n"), None);
 }
 
 #[test]

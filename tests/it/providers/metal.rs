@@ -52,17 +52,23 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_is_strict() {
-    let why = |config: &str| undecodable("metal", config, Webhook::Validator);
+    let decode_error = |config: &str| undecodable("metal", config, Webhook::Validator);
     assert_eq!(
-        why("    machineImages: []\n"),
+        decode_error("    machineImages: []\n"),
         Some(Undecodable::UnknownFields(vec!["machineImages".to_owned()]))
     );
-    assert_eq!(why(&plane("firewallImages: [1]")), Some(Undecodable::Value));
-    assert_eq!(why("  providerConfig: {}\n"), Some(Undecodable::Kind));
+    assert_eq!(
+        decode_error(&plane("firewallImages: [1]")),
+        Some(Undecodable::Value)
+    );
+    assert_eq!(
+        decode_error("  providerConfig: {}\n"),
+        Some(Undecodable::Kind)
+    );
     let all = "endpoint: e, partitions: {p1: {firewallTypes: [t]}}, firewallImages: [i], \
         nftablesExporter: {version: v, url: u}, firewallControllerVersions: \
         [{version: v, url: u, classification: supported}]";
-    assert_eq!(why(&plane(all)), None);
+    assert_eq!(decode_error(&plane(all)), None);
     assert!(validator("metal", REGIONS, &plane(all)).is_empty());
     assert!(validator("metal", REGIONS, &isolated(&[DNS, NTP, NETWORKS, MIRROR])).is_empty());
 }

@@ -21,7 +21,7 @@ pub(crate) mod settings;
 mod stackit;
 mod vsphere;
 
-use cpcap::gardener::provider::fault::WebhookError as Fault;
+use cpcap::gardener::provider::fault::WebhookError;
 
 /// The `machineCapabilities` that most tests use.
 pub const VOCABULARY: &str = "  machineCapabilities: \
@@ -32,7 +32,7 @@ pub const VOCABULARY: &str = "  machineCapabilities: \
 #[track_caller]
 pub fn validator(provider: &str, core: &str, config: &str) -> Vec<String> {
     run::on_profile(provider, core, config, |profile| {
-        sorted(&profile.faults().unwrap_or_else(|why| panic!("{why:?}")))
+        sorted(&profile.faults().unwrap_or_else(|error| panic!("{error:?}")))
     })
 }
 
@@ -49,11 +49,11 @@ pub fn child_validator(
         provider,
         [parent_core, core],
         [parent_config, config],
-        |child| sorted(&child.faults().unwrap_or_else(|why| panic!("{why:?}"))),
+        |child| sorted(&child.faults().unwrap_or_else(|error| panic!("{error:?}"))),
     )
 }
 
-fn sorted(faults: &[Fault<'_>]) -> Vec<String> {
+fn sorted(faults: &[WebhookError<'_>]) -> Vec<String> {
     let mut found: Vec<String> = faults
         .iter()
         .map(|fault| format!("{} {}", fault.what.error().as_str(), fault.field))

@@ -107,27 +107,27 @@ fn images_are_checked_as_in_openstack() {
 
 #[test]
 fn strict_decoding() {
-    let why = |config: &str| {
+    let decode_error = |config: &str| {
         undecodable(
             "stackit",
             &format!("  providerConfig:\n{config}"),
             Webhook::Validator,
         )
-        .map(|why| format!("{why:?}"))
+        .map(|error| format!("{error:?}"))
     };
     // The header is optional.
-    assert_eq!(why(IMAGES), None);
-    assert_eq!(why(NEW), None);
+    assert_eq!(decode_error(IMAGES), None);
+    assert_eq!(decode_error(NEW), None);
     assert_eq!(
-        why("    kind: WorkerConfig\n    machineImages: []\n").unwrap(),
+        decode_error("    kind: WorkerConfig\n    machineImages: []\n").unwrap(),
         "Kind"
     );
     let all = "    apiEndpoints: \
         {dns: a, loadBalancer: a, iaas: a, applicationLoadBalancer: a, applicationLoadBalancerCertificate: a, tokenEndpoint: a}\n    storageClasses: [{name: a}]\n    rescanBlockStorageOnResize: true\n    dnsServers: [1.1.1.1]\n    caBundle: a\n    bastion: {rootDiskSize: 1}\n    constraints: {floatingPools: [{name: a}]}\n    dhcpDomain: a\n    keystoneURL: a\n    keystoneURLs: [{region: a, url: a, caCert: a}]\n    keystoneCACert: a\n    keystoneForceInsecure: true\n    requestTimeout: 1s\n    ignoreVolumeAZ: true\n    nodeVolumeAttachLimit: 1\n    useOctavia: true\n    useSNAT: true\n    serverGroupPolicies: [a]\n    resolvConfOptions: [a]\n";
-    assert_eq!(why(&format!("{IMAGES}{all}")), None);
+    assert_eq!(decode_error(&format!("{IMAGES}{all}")), None);
     let classes = "    constraints: {floatingPools: [{name: a, loadBalancerClasses: []}]}\n";
     assert_eq!(
-        why(classes).unwrap(),
+        decode_error(classes).unwrap(),
         "UnknownFields([\"constraints.floatingPools[0].loadBalancerClasses\"])"
     );
 }

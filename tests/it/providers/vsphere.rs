@@ -49,10 +49,11 @@ fn controller_errors_have_no_error_type() {
 
 #[test]
 fn decoding_checks_known_fields_alone() {
-    let why = |old: &str, new: &str| undecodable("vsphere", &config(old, new), Webhook::Validator);
-    assert_eq!(why("namePrefix:", "folder: f, namePrefix:"), None);
+    let decode_error =
+        |old: &str, new: &str| undecodable("vsphere", &config(old, new), Webhook::Validator);
+    assert_eq!(decode_error("namePrefix:", "folder: f, namePrefix:"), None);
     assert_eq!(
-        why("version: 1.0.0", "version: 1"),
+        decode_error("version: 1.0.0", "version: 1"),
         Some(Undecodable::Value)
     );
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use crate::common::{recorded, root};
 
-/// The judged files, their context, and the settings.
+/// The validated files, their context, and the settings.
 struct Example {
     page: String,
     sources: Sources,
@@ -164,7 +164,7 @@ fn mutated() -> impl Iterator<Item = Example> {
         })
 }
 
-/// One thing that is wrong.
+/// A single injected mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Damage {
     Removed,
@@ -173,8 +173,7 @@ enum Damage {
     Repeated,
 }
 
-/// Rules that report one damage, and why each of them states a fact of its own. Each set is in the
-/// order of the names.
+/// Sets of rules that may report the same mistake, and why they are independent. Each set is sorted.
 const INDEPENDENT: &[(&[&str], &str)] = &[
     (
         &[
@@ -201,18 +200,18 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
     ),
     (
         &["metadata/missing-name", "metadata/missing-namespace"],
-        "the block that would hold both is gone",
+        "the block that would hold both is missing",
     ),
     (
         &[
             "namespaced/missing-parent-name",
             "namespaced/unsupported-parent-kind",
         ],
-        "the block that would hold both is gone",
+        "the block that would hold both is missing",
     ),
     (
         &["shoot/missing-profile", "shoot/missing-value"],
-        "the block that would hold all of them is gone",
+        "the block that would hold all of them is missing",
     ),
     (
         &[
@@ -220,7 +219,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "shoot/missing-value",
             "shoot/workers-come-or-go",
         ],
-        "the block that would hold all of them is gone",
+        "the block that would hold all of them is missing",
     ),
     (
         &[
@@ -230,7 +229,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "cloudprofile/missing-regions",
             "cloudprofile/missing-type",
         ],
-        "the block that would hold all of them is gone",
+        "the block that would hold all of them is missing",
     ),
     (
         &[
@@ -238,7 +237,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "namespaced/missing-cri",
             "namespaced/missing-update-strategy",
         ],
-        "a misspelt image of a NamespacedCloudProfile is a new one, which must say all of this",
+        "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
         &[
@@ -246,7 +245,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "namespaced/missing-cri",
             "namespaced/missing-update-strategy",
         ],
-        "a misspelt image of a NamespacedCloudProfile is a new one, which must say all of this",
+        "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
         &[
@@ -254,14 +253,14 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "namespaced/missing-cri",
             "provider/unmapped-image",
         ],
-        "a misspelt image of a NamespacedCloudProfile is a new one, which must say all of this",
+        "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
         &[
             "namespaced/missing-update-strategy",
             "provider/unmapped-image",
         ],
-        "a misspelt image of a NamespacedCloudProfile is a new one, which must say all of this",
+        "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
         &["shoot/malformed-name", "shoot/unfit-image-version"],
@@ -290,15 +289,15 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
     ),
 ];
 
-/// Rules that say one damage more than once, and why each time is a fact of its own.
+/// Rules that may report one mistake several times, and why the findings are independent.
 const MORE_THAN_ONCE: &[(&str, &str)] = &[
     (
         "capability/capabilities-without-vocabulary",
-        "each use of a vocabulary that is gone",
+        "each use of a vocabulary that was removed",
     ),
     (
         "capability/flavors-without-vocabulary",
-        "each use of a vocabulary that is gone",
+        "each use of a vocabulary that was removed",
     ),
     (
         "capability/unregistered-name",
@@ -310,15 +309,15 @@ const MORE_THAN_ONCE: &[(&str, &str)] = &[
     ),
     (
         "change/immutable-metadata",
-        "the block that would hold both is gone",
+        "the block that would hold both is missing",
     ),
     (
         "provider/incomplete-entry",
-        "the block that would hold both is gone",
+        "the block that would hold both is missing",
     ),
     (
         "provider/unmapped-flavor",
-        "each flavor of a list that is gone from the provider's part",
+        "each flavor of a list that was removed from the provider's part",
     ),
     (
         "provider/missing-region",
@@ -326,11 +325,11 @@ const MORE_THAN_ONCE: &[(&str, &str)] = &[
     ),
     (
         "shoot/bad-rollout-budget",
-        "for the server a value that it cannot read is zero, and it says both",
+        "the API server treats an unparsable value as zero, and reports both errors",
     ),
     (
         "shoot/missing-value",
-        "the block that would hold all of them is gone",
+        "the block that would hold all of them is missing",
     ),
     (
         "shoot/workerless-setting",
@@ -338,27 +337,27 @@ const MORE_THAN_ONCE: &[(&str, &str)] = &[
     ),
 ];
 
-/// Findings that a fix removes beside its own: the rule that has the fix, the other one, and why
-/// that one is a fact of its own.
+/// Fixes that also remove a finding of another rule: the rule with the fix, the other rule, and why
+/// its finding is independent.
 const GO_TOGETHER: &[(&str, &str, &str)] = &[
     (
         "provider/unmapped-version",
         "schema/wrong-type",
-        "quotes mend both, and each says where they are missing",
+        "quotes fix both, and each shows where they are missing",
     ),
     (
         "yaml/control-character",
         "yaml/syntax-error",
-        "what is read of the text ends there, which is said of the whole",
+        "parsing stops there, which is reported for the whole document",
     ),
 ];
 
 const AGAIN: &str = "~again";
 
 /// Calls `out` with each text of a document that has one damage.
-fn damaged(whole: &Value, out: &mut dyn FnMut(Damage, &str, String)) {
+fn damaged(object: &Value, out: &mut dyn FnMut(Damage, &str, String)) {
     let mut pointers = Vec::new();
-    pointers_of(whole, "", &mut pointers);
+    pointers_of(object, "", &mut pointers);
     for pointer in pointers {
         for damage in [
             Damage::Removed,
@@ -366,25 +365,25 @@ fn damaged(whole: &Value, out: &mut dyn FnMut(Damage, &str, String)) {
             Damage::WrongType,
             Damage::Misspelt,
         ] {
-            let mut whole = whole.clone();
-            if apply(&mut whole, damage, &pointer) {
-                out(damage, &pointer, written(&whole));
+            let mut object = object.clone();
+            if apply(&mut object, damage, &pointer) {
+                out(damage, &pointer, written(&object));
             }
         }
     }
 }
 
-fn written(whole: &Value) -> String {
-    whole.to_string().replace(AGAIN, "")
+fn written(object: &Value) -> String {
+    object.to_string().replace(AGAIN, "")
 }
 
 /// Damages the value at a pointer, if that is possible.
-fn apply(whole: &mut Value, damage: Damage, pointer: &str) -> bool {
+fn apply(object: &mut Value, damage: Damage, pointer: &str) -> bool {
     let (parent, key) = pointer.rsplit_once('/').unwrap();
     let key = key.replace("~1", "/").replace("~0", "~");
     match damage {
         Damage::Removed | Damage::Repeated => {
-            let Some(map) = whole.pointer_mut(parent).unwrap().as_object_mut() else {
+            let Some(map) = object.pointer_mut(parent).unwrap().as_object_mut() else {
                 return false;
             };
             if damage == Damage::Removed {
@@ -395,14 +394,14 @@ fn apply(whole: &mut Value, damage: Damage, pointer: &str) -> bool {
             }
         }
         Damage::WrongType => {
-            let value = whole.pointer_mut(pointer).unwrap();
+            let value = object.pointer_mut(pointer).unwrap();
             *value = match value {
                 Value::String(_) | Value::Object(_) => serde_json::json!([{"a": "b"}]),
                 Value::Null | Value::Bool(_) | Value::Number(_) => "hello".into(),
                 Value::Array(_) => serde_json::json!({"a": "b"}),
             };
         }
-        Damage::Misspelt => match whole.pointer_mut(pointer).unwrap() {
+        Damage::Misspelt => match object.pointer_mut(pointer).unwrap() {
             Value::String(text) => text.push('x'),
             _ => return false,
         },
@@ -431,7 +430,7 @@ fn key(finding: &Finding) -> (&'static str, String) {
     (finding.rule, finding.field.to_string())
 }
 
-/// The rules that report one damage, each once, without consequences of one another.
+/// The distinct rules of the findings that have no cause.
 fn told(found: &[Finding]) -> Vec<&'static str> {
     let rules: BTreeSet<&str> = found
         .iter()
@@ -441,8 +440,7 @@ fn told(found: &[Finding]) -> Vec<&'static str> {
     rules.into_iter().collect()
 }
 
-/// The rules that report one damage more than once. What the server says twice in the same words is
-/// one error for people, too.
+/// The rules that report one mistake more than once. Identical findings count once.
 fn repeated(found: &[Finding]) -> BTreeSet<&'static str> {
     let all: BTreeSet<_> = found
         .iter()
@@ -468,27 +466,27 @@ fn one_mistake_is_one_error() {
         for file in &example.judged {
             let text = example.sources.get(*file).text().to_owned();
             let documents = cpcap::base::yaml::read(&text);
-            let wholes: Vec<Value> = documents
+            let objects: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
                 .collect();
-            for (at, whole) in wholes.iter().enumerate() {
-                damaged(whole, &mut |damage, pointer, text| {
+            for (at, object) in objects.iter().enumerate() {
+                damaged(object, &mut |damage, pointer, text| {
                     if !seen.insert(text.clone()) || seen.len() % every != 0 {
                         return;
                     }
-                    let texts: Vec<String> = wholes
+                    let texts: Vec<String> = objects
                         .iter()
                         .enumerate()
-                        .map(|(other, whole)| match other == at {
+                        .map(|(other, object)| match other == at {
                             true => text.clone(),
-                            false => whole.to_string(),
+                            false => object.to_string(),
                         })
                         .collect();
                     let mut sources = example.sources.clone();
                     sources.replace(*file, texts.join("\n---\n"));
                     let mut found = example.judge(&sources);
-                    // Copies pair by what they say, so one that is damaged loses its pair, too.
+                    // Copies are paired by content, so a damaged copy also loses its pair.
                     found.retain(|finding| {
                         finding.subject.document == at
                             && finding.rule != "change/ambiguous-object"
@@ -522,7 +520,7 @@ fn one_mistake_is_one_error() {
     assert!(cases > 1000 && several > 10);
 }
 
-/// A fix mends one thing: what goes with it beside what it is for followed from that.
+/// Any other finding that a fix removes must be a consequence of the fixed one.
 #[test]
 fn findings_that_a_fix_removes_follow_from_its_own() {
     let (mut fixes, mut unknown) = (0, Vec::new());
@@ -547,7 +545,7 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
                 match left.iter().position(|left| *left == said(other)) {
                     Some(at) => drop(left.swap_remove(at)),
                     None if other.cause.is_some() || other.follows => {}
-                    // A fix of what follows may mend the cause.
+                    // Fixing a consequence may also fix its cause.
                     None if finding.cause.as_ref().is_some_and(|item| {
                         (item.rule, &item.field) == (other.rule, &other.field)
                     }) => {}
@@ -561,7 +559,7 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
     unknown.retain(|(_, fixed, other, _)| {
         !GO_TOGETHER
             .iter()
-            .any(|(mended, removed, _)| mended == fixed && other == removed)
+            .any(|(fixing_rule, removed, _)| fixing_rule == fixed && other == removed)
     });
     println!("{fixes} fixes");
     assert!(unknown.is_empty(), "{unknown:#?}");
@@ -580,7 +578,7 @@ fn line(finding: &Finding) -> String {
     )
 }
 
-/// A refusal of strict decoding hides nothing of what the server says once it is gone.
+/// A strict decoding error hides none of the errors of later stages.
 #[test]
 fn an_unknown_field_comes_first_and_hides_nothing() {
     let (mut kept, mut wrong) = (0, Vec::new());
@@ -590,18 +588,18 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
         for file in &example.judged {
             let text = example.sources.get(*file).text().to_owned();
             let documents = cpcap::base::yaml::read(&text);
-            let wholes: Option<Vec<Value>> = documents
+            let objects: Option<Vec<Value>> = documents
                 .iter()
                 .map(|document| {
                     let clean = document.readable() && document.problems.is_empty();
-                    let mut whole = document.tree.to_json(document.tree.root()?);
-                    whole.get("spec").filter(|_| clean)?;
-                    whole.as_object_mut()?.insert("nonsense".into(), 1.into());
-                    Some(whole)
+                    let mut object = document.tree.to_json(document.tree.root()?);
+                    object.get("spec").filter(|_| clean)?;
+                    object.as_object_mut()?.insert("nonsense".into(), 1.into());
+                    Some(object)
                 })
                 .collect();
-            if let Some(wholes) = wholes {
-                let texts: Vec<String> = wholes.iter().map(Value::to_string).collect();
+            if let Some(objects) = objects {
+                let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
                 sources.replace(*file, texts.join("\n---\n"));
             }
         }
@@ -624,7 +622,7 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
     assert!(kept > 100, "{kept}");
 }
 
-/// A document, a rule, a path and a value: what tells two findings about a text apart.
+/// Identifies a finding by its document, rule, field and value.
 type Key = (usize, &'static str, String, Option<String>);
 
 fn told_apart(finding: &Finding) -> Key {
@@ -632,8 +630,8 @@ fn told_apart(finding: &Finding) -> Key {
     (finding.subject.document, rule, field, finding.value.clone())
 }
 
-/// Where the findings of a mistake stand, but for lists without positions in their paths, where
-/// values tell findings apart.
+/// The locations of findings, except in lists whose paths have no index. There, only the value
+/// distinguishes findings.
 fn spots(key: &BTreeSet<Key>) -> BTreeSet<(usize, &str, &str)> {
     key.iter()
         .filter(|(_, _, field, _)| !field.ends_with("machineImages"))
@@ -665,14 +663,14 @@ struct Alone {
     found: BTreeSet<Key>,
 }
 
-/// Three of many, or fewer.
+/// Samples up to three entries.
 fn some<'a>(alone: &[&'a Alone]) -> impl Iterator<Item = &'a Alone> {
     let at = [0, 4, 12].map(|step| step % alone.len().max(1));
     at.into_iter().filter_map(|at| alone.get(at).copied())
 }
 
-/// The reverse: of two mistakes that have nothing to do with each other, nothing that one of them
-/// leads to follows from the other. They stand in one object, or in a parent and its child.
+/// No finding of one mistake is attributed to an unrelated mistake, whether in the same object or
+/// in its parent or child.
 #[test]
 #[ignore = "slow sweep"]
 fn two_mistakes_do_not_hide_each_other() {
@@ -689,12 +687,12 @@ fn two_mistakes_do_not_hide_each_other() {
                 continue;
             }
             let documents = cpcap::base::yaml::read(&text);
-            let wholes: Vec<Value> = documents
+            let objects: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
                 .collect();
-            let validate = |wholes: &[Value]| {
-                let texts: Vec<String> = wholes.iter().map(written).collect();
+            let validate = |objects: &[Value]| {
+                let texts: Vec<String> = objects.iter().map(written).collect();
                 let mut sources = example.sources.clone();
                 sources.replace(*file, texts.join("\n---\n"));
                 let mut found = example.judge(&sources);
@@ -702,15 +700,15 @@ fn two_mistakes_do_not_hide_each_other() {
                 found
             };
             let mut alone = Vec::new();
-            for (at, whole) in wholes.iter().enumerate() {
+            for (at, object) in objects.iter().enumerate() {
                 let mut count = 0;
-                damaged(whole, &mut |damage, pointer, _| {
+                damaged(object, &mut |damage, pointer, _| {
                     count += 1;
                     if count % every == 0 && !matches!(damage, Damage::Repeated) {
-                        let mut wholes = wholes.clone();
-                        apply(&mut wholes[at], damage, pointer);
+                        let mut objects = objects.clone();
+                        apply(&mut objects[at], damage, pointer);
                         let found: BTreeSet<Key> =
-                            validate(&wholes).iter().map(told_apart).collect();
+                            validate(&objects).iter().map(told_apart).collect();
                         if !found.is_empty() {
                             alone.push(Alone {
                                 at,
@@ -737,7 +735,7 @@ fn two_mistakes_do_not_hide_each_other() {
                     {
                         continue;
                     }
-                    let mut both = wholes.clone();
+                    let mut both = objects.clone();
                     if !apply(&mut both[one.at], one.damage, &one.pointer)
                         || !apply(&mut both[other.at], other.damage, &other.pointer)
                     {
@@ -750,11 +748,12 @@ fn two_mistakes_do_not_hide_each_other() {
                         let Some(cause) = &finding.cause else {
                             continue;
                         };
-                        let for_cause = together.iter().find(|other| {
+                        let cause_finding = together.iter().find(|other| {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        let (this, that) = (told_apart(finding), told_apart(for_cause.unwrap()));
+                        let (this, that) =
+                            (told_apart(finding), told_apart(cause_finding.unwrap()));
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {
                             a.contains(&this) && b.contains(&that)
                         };
@@ -788,7 +787,7 @@ fn two_mistakes_do_not_hide_each_other() {
 
 /// A mistake of a parent is one mistake, whatever the number of its children.
 #[test]
-fn what_children_inherit_follows_from_the_mistake_of_their_parent() {
+fn inherited_findings_are_attributed_to_the_parent() {
     let parent = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: p}\n\
                   spec: {type: foo, volumeTypes: [{class: standard}]}\n";
     let child = |name: &str| {
@@ -806,9 +805,9 @@ fn what_children_inherit_follows_from_the_mistake_of_their_parent() {
         old: Vec::new(),
         settings: Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap()),
     };
-    let parent_part = example.sources.add(Source::new("p.yaml", parent));
+    let parent_file = example.sources.add(Source::new("p.yaml", parent));
     let children = format!("{}{}", child("a"), child("b"));
-    let for_children = example.sources.add(Source::new("c.yaml", children));
+    let children_file = example.sources.add(Source::new("c.yaml", children));
     let inherited = |example: &Example| -> Vec<(bool, bool)> {
         let found = example.judge(&example.sources);
         let merged = found
@@ -829,17 +828,17 @@ fn what_children_inherit_follows_from_the_mistake_of_their_parent() {
             })
             .collect()
     };
-    example.judged = vec![parent_part, for_children];
+    example.judged = vec![parent_file, children_file];
     let all = inherited(&example);
     assert!(
-        all.len() >= 4 && all.iter().all(|of| *of == (true, true)),
+        all.len() >= 4 && all.iter().all(|flags| *flags == (true, true)),
         "{all:?}"
     );
-    // A parent that is not judged has no finding to follow from.
-    (example.judged, example.context) = (vec![for_children], vec![parent_part]);
+    // A parent that is not validated has no finding to follow from.
+    (example.judged, example.context) = (vec![children_file], vec![parent_file]);
     let all = inherited(&example);
     assert!(
-        all.len() >= 4 && all.iter().all(|of| *of == (true, false)),
+        all.len() >= 4 && all.iter().all(|flags| *flags == (true, false)),
         "{all:?}"
     );
 }

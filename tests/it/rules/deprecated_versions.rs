@@ -226,12 +226,12 @@ fn versions_that_affect_different_pools_are_reported_separately() {
             .map(|finding| finding["message"].as_str().unwrap())
             .collect();
         assert_eq!(reported.len(), groups.len(), "{reported:#?}");
-        for (from, why) in groups {
+        for (from, reason) in groups {
             assert!(
                 reported
                     .iter()
-                    .any(|message| message.contains(from) && message.contains(why)),
-                "{from}, {why}: {reported:#?}"
+                    .any(|message| message.contains(from) && message.contains(reason)),
+                "{from}, {reason}: {reported:#?}"
             );
         }
     }

@@ -238,7 +238,7 @@ fn selection_rules_apply_to_the_child() {
 fn entries_are_compared_as_the_server_stores_them() {
     let child =
         format!("{CHILD}  machineTypes: [{{name: small, cpu: \"4\", gpu: \"0\", memory: 8Gi}}]\n");
-    let said = |usable: &str| {
+    let describe_finding = |usable: &str| {
         let parent = PARENT.replace(
             "memory: 8Gi}",
             &format!("memory: 8Gi, architecture: amd64, usable: {usable}}}"),
@@ -260,7 +260,7 @@ fn entries_are_compared_as_the_server_stores_them() {
             found[0]["message"].as_str().unwrap()
         )
     };
-    let (same, other) = (said("true"), said("false"));
+    let (same, other) = (describe_finding("true"), describe_finding("false"));
     assert!(
         same.starts_with("note: ") && same.ends_with("differ in `cpu`"),
         "{same}"

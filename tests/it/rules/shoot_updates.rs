@@ -241,14 +241,14 @@ fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
             let pools =
                 |second: &str| [pool("a", "gone", "2.0.0"), pool("b", "small", second)].join(", ");
             let stored = shoot(reference, &pools("1.0.0"), "");
-            let lost = |object: &str| {
+            let is_blocked = |object: &str| {
                 let findings = lint(&profiles, Some(&stored), object, &[]);
                 let output = messages(&findings, "shoot/unknown-machine-type");
                 assert!(errors(&findings).is_empty(), "{findings:?}");
                 !output.is_empty()
             };
             assert!(
-                !lost(&stored),
+                !is_blocked(&stored),
                 "an update that changes nothing is not checked"
             );
             let changed = [
@@ -261,11 +261,11 @@ fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
                 ),
             ];
             for object in changed {
-                assert_eq!(lost(&object), fails, "{object}");
+                assert_eq!(is_blocked(&object), fails, "{object}");
             }
             let away = stored.replace("type: gone", "type: small");
             assert!(
-                !lost(&away),
+                !is_blocked(&away),
                 "the pool moves to a machine type that there is"
             );
         }
@@ -293,7 +293,7 @@ fn a_removed_or_unknown_region_counts_as_changed() {
     assert_eq!(
         update(&stored(restricted), &missing),
         removed,
-        "what static validation says of the field is not said again"
+        "a static validation error for the field is not repeated"
     );
     assert_eq!(
         errors(&lint(&[LEGACY], None, &missing, &[])),
@@ -502,10 +502,10 @@ fn a_shoot_being_deleted_is_treated_as_already_stored() {
             wanted,
             "whoever says so gets it"
         );
-        let lost = going.replace("type: small", "type: gone");
+        let unknown_type = going.replace("type: small", "type: gone");
         assert!(
             messages(
-                &lint(profiles, None, &lost, &[]),
+                &lint(profiles, None, &unknown_type, &[]),
                 "shoot/unknown-machine-type"
             )
             .is_empty()

@@ -102,12 +102,28 @@ const PROVIDERS: &[(&str, &str, &str)] = &[
         "urn: sap:gardenlinux:greatest:VERSION",
     ),
     ("equinixmetal", "", "id: id-VERSION"),
-    ("gcp", "", "image: projects/p/global/images/gardenlinux-VERSION"),
+    (
+        "gcp",
+        "",
+        "image: projects/p/global/images/gardenlinux-VERSION",
+    ),
     ("hcloud", "", "imageName: gardenlinux-VERSION"),
     ("ionos", "", "imageName: gardenlinux-VERSION"),
-    ("ironcore", "", "image: registry.example/gardenlinux:VERSION\n        architecture: amd64"),
-    ("ironcore-metal", "", "image: registry.example/gardenlinux:VERSION\n        architecture: amd64"),
-    ("kubevirt", "", "sourceURL: https://images.example/VERSION.qcow2"),
+    (
+        "ironcore",
+        "",
+        "image: registry.example/gardenlinux:VERSION\n        architecture: amd64",
+    ),
+    (
+        "ironcore-metal",
+        "",
+        "image: registry.example/gardenlinux:VERSION\n        architecture: amd64",
+    ),
+    (
+        "kubevirt",
+        "",
+        "sourceURL: https://images.example/VERSION.qcow2",
+    ),
     ("local", "", "image: registry.example/gardenlinux:VERSION"),
     (
         "metal",
@@ -121,7 +137,8 @@ const PROVIDERS: &[(&str, &str, &str)] = &[
     ),
     (
         "openstack",
-        "    constraints: {floatingPools: [{name: public}], loadBalancerProviders: [{name: octavia}]}
+        "    constraints: {floatingPools: [{name: public}], \
+         loadBalancerProviders: [{name: octavia}]}
     keystoneURL: https://keystone.example.com
 ",
         "regions: id",

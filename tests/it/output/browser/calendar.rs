@@ -131,7 +131,7 @@ fn keys_zoom_and_show_upgrade_paths() {
                      document.querySelector(q + ' line.cal-now').getBoundingClientRect().x); return \
                      Math.abs(a - b); })()";
         // The label of a partly hidden bar moves into view.
-        let lost = "(() => { const box = e => e.getBoundingClientRect(); const s = \
+        let count_hidden_labels = "(() => { const box = e => e.getBoundingClientRect(); const s = \
                     box(document.querySelector('.cal-scroll')); return \
                     [...document.querySelectorAll('.cal-chart svg')].filter(b => { const [r, w] = \
                     [box(b.querySelector('.cal-stage')), b.querySelector('.cal-word')]; return \
@@ -143,7 +143,7 @@ fn keys_zoom_and_show_upgrade_paths() {
                  new Promise(done => setTimeout(done, 50))"
             ));
             assert!(tab.eval(apart).as_f64() < Some(1.0));
-            assert_eq!(tab.eval(lost), 0);
+            assert_eq!(tab.eval(count_hidden_labels), 0);
         }
         // The printed page shows the whole range.
         tab.media("print", &[]);

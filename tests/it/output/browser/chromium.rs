@@ -131,12 +131,12 @@ impl Browser {
         self.commands.write_all(&bytes)
     }
 
-    fn receive(&mut self, until: Instant, for_what: &str) -> Value {
+    fn receive(&mut self, until: Instant, awaited: &str) -> Value {
         let left = until.saturating_duration_since(Instant::now());
         match self.messages.recv_timeout(left) {
             Ok(message) => message,
-            Err(RecvTimeoutError::Timeout) => panic!("the browser does not answer {for_what}"),
-            Err(RecvTimeoutError::Disconnected) => panic!("the browser has ended at {for_what}"),
+            Err(RecvTimeoutError::Timeout) => panic!("the browser does not answer {awaited}"),
+            Err(RecvTimeoutError::Disconnected) => panic!("the browser has ended at {awaited}"),
         }
     }
 }
@@ -250,10 +250,10 @@ impl<'b> Tab<'b> {
         self.wait_until_loaded("reload");
     }
 
-    fn wait_until_loaded(&mut self, what: &str) {
+    fn wait_until_loaded(&mut self, label: &str) {
         let until = Instant::now() + PATIENCE;
         while !self.loaded {
-            let message = self.browser.receive(until, what);
+            let message = self.browser.receive(until, label);
             self.note(&message);
         }
     }

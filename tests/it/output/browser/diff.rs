@@ -56,9 +56,9 @@ fn the_change_table_matches_the_json() {
     in_tab(|tab| {
         tab.open_file(&page(&dir, &format!("diff {change} --format html")));
         let cells = tab.eval(
-            "[...document.querySelectorAll('.changes')].flatMap(t => [...t.tBodies[0].rows].flatMap(r \
-             => [...r.cells].slice(1).map((c, at) => `${r.cells[0].textContent} × \
-             ${t.rows[0].cells[at + 1].textContent}: ${c.innerText}`)))",
+            "[...document.querySelectorAll('.changes')].flatMap(t => \
+             [...t.tBodies[0].rows].flatMap(r => [...r.cells].slice(1).map((c, at) => \
+             `${r.cells[0].textContent} × ${t.rows[0].cells[at + 1].textContent}: ${c.innerText}`)))",
         );
         let cells: Vec<String> = serde_json::from_value(cells).unwrap();
         let impacts = json["objects"][0]["impacts"].as_array().unwrap();

@@ -276,38 +276,38 @@ fn untrusted_names_are_rendered_as_text() {
     in_tab(|tab| {
         for args in HOSTILE_KINDS {
             let path = page_of(&out, dir.path(), args);
-            let what = format!("{args:?}");
+            let label = format!("{args:?}");
             tab.open_file(&path);
             let before = tab.eval("document.querySelectorAll('script, style').length");
             touch(tab);
             assert_eq!(
                 tab.eval("window.hacked ?? null"),
                 serde_json::Value::Null,
-                "{what}"
+                "{label}"
             );
-            assert_eq!(before, 3, "{what}");
+            assert_eq!(before, 3, "{label}");
             let strange = "document.querySelectorAll('img, b:not([class]) b, textarea, iframe, \
                            object, embed, [style], [onerror], [onclick]').length";
-            assert_eq!(tab.eval(strange), 0, "{what}");
+            assert_eq!(tab.eval(strange), 0, "{label}");
             let text = tab.text("document.body.textContent");
             for name in ["<img src=x onerror=", "</script><script>", "x<b>x<b>x<b>"] {
-                assert!(text.contains(name), "{what}: {name}");
+                assert!(text.contains(name), "{label}: {name}");
             }
-            assert!(!text.contains('\u{202e}'), "{what}");
-            assert_quiet(tab, &path, &what);
+            assert!(!text.contains('\u{202e}'), "{label}");
+            assert_quiet(tab, &path, &label);
         }
         tab.requests.clear();
         for path in report(&out, dir.path(), &["<b>profile.yaml", "shoot.yaml"]) {
-            let what = path.display().to_string();
+            let label = path.display().to_string();
             tab.open_file(&path);
             touch(tab);
             assert_eq!(
                 tab.eval("window.hacked ?? null"),
                 serde_json::Value::Null,
-                "{what}"
+                "{label}"
             );
-            assert_eq!(tab.eval("document.images.length"), 0, "{what}");
-            assert_quiet(tab, &path, &what);
+            assert_eq!(tab.eval("document.images.length"), 0, "{label}");
+            assert_quiet(tab, &path, &label);
             tab.requests.clear();
         }
     });

@@ -29,17 +29,17 @@ pub fn page_of(dir: &Dir, cwd: &Path, args: &[&str]) -> PathBuf {
 
 /// Asserts that there were no errors, policy violations or additional requests.
 #[track_caller]
-pub fn assert_quiet(tab: &Tab<'_>, path: &Path, what: &str) {
-    assert_eq!(tab.complaints, [""; 0], "{what}");
+pub fn assert_quiet(tab: &Tab<'_>, path: &Path, label: &str) {
+    assert_eq!(tab.complaints, [""; 0], "{label}");
     let own = format!("file://{}", path.display());
     let own = |url: &&String| url.split('#').next() == Some(&own);
     let others: Vec<&String> = tab.requests.iter().filter(|url| !own(url)).collect();
-    assert!(others.is_empty(), "{what} asks for {others:?}");
+    assert!(others.is_empty(), "{label} asks for {others:?}");
 }
 
 /// Asserts accessibility in both themes and on a small screen.
 #[track_caller]
-pub fn assert_usable(tab: &mut Tab<'_>, path: &Path, what: &str) {
+pub fn assert_usable(tab: &mut Tab<'_>, path: &Path, label: &str) {
     for scheme in ["light", "dark"] {
         tab.media(
             "",
@@ -49,13 +49,13 @@ pub fn assert_usable(tab: &mut Tab<'_>, path: &Path, what: &str) {
             ],
         );
         tab.open_file(path);
-        assert_accessible(tab, &format!("{what}, {scheme}"));
+        assert_accessible(tab, &format!("{label}, {scheme}"));
     }
     tab.size(400, 700);
     let width = "document.documentElement.scrollWidth";
     assert!(
         tab.eval(width).as_u64().unwrap() <= 400,
-        "{what} is {} wide on a small screen",
+        "{label} is {} wide on a small screen",
         tab.eval(width)
     );
     tab.size(1280, 800);

@@ -12,7 +12,7 @@ use cpcap::base::yaml;
 use cpcap::gardener::effective;
 use cpcap::gardener::maintenance::{
     AutoUpdate, CandidateExclusion, Cluster, MaintainedPool, Maintenance, Outcome, PoolImage,
-    just_after,
+    StuckOn, UpdateFailure, just_after,
 };
 use cpcap::gardener::matching::Matcher;
 
@@ -98,12 +98,12 @@ fn window<'t>(
 
 /// The profile-wide result matches that of a Shoot on the same version.
 #[test]
-fn a_stuck_pool_has_no_target() {
+fn a_pool_without_an_upgrade_path_fails_maintenance() {
     each(|maintenance, _, now, context| {
         let matcher = maintenance.matcher();
         for dead_ends in maintenance.dead_ends(now, Time::MAX) {
             let at = dead_ends.date.map_or(now, just_after);
-            let cpcap::gardener::maintenance::StuckOn::Image {
+            let StuckOn::Image {
                 version,
                 machines,
                 kubernetes,
@@ -118,11 +118,11 @@ fn a_stuck_pool_has_no_target() {
                 .first()
                 .copied()
                 .unwrap_or(*matcher.profile().kubernetes_versions[0].version);
-            let pool = cpcap::gardener::maintenance::MaintainedPool {
+            let pool = MaintainedPool {
                 name: "p",
                 machine_type: *machine.machine_type.name,
                 architecture: machine.architecture.unwrap(),
-                image: Some(cpcap::gardener::maintenance::PoolImage {
+                image: Some(PoolImage {
                     name: *version.image.name,
                     version: *version.version.version(),
                 }),
@@ -135,7 +135,7 @@ fn a_stuck_pool_has_no_target() {
                     ..Default::default()
                 },
             };
-            let auto_update = cpcap::gardener::maintenance::AutoUpdate {
+            let auto_update = AutoUpdate {
                 kubernetes: false,
                 images: true,
             };
@@ -159,7 +159,6 @@ fn a_stuck_pool_has_no_target() {
 #[test]
 fn expiration_analysis_matches_individual_windows() {
     use cpcap::base::model::lifecycle::Classification;
-    use cpcap::gardener::maintenance::{StuckOn, UpdateFailure};
     let seen = std::cell::Cell::new([0; 3]);
     let count = |at: usize| {
         let mut all = seen.get();
@@ -341,9 +340,9 @@ fn thousands_of_versions_that_expire() {
     // can leave any major but the last. `major` never forces, but can update to any higher version.
     let item = |image: usize| {
         let range = matcher.range_of(image);
-        let per_image = dead_ends.iter().filter(|item| {
-            matches!(&item.on, cpcap::gardener::maintenance::StuckOn::Image { version, .. } if range.contains(version))
-        });
+        let per_image = dead_ends.iter().filter(
+            |item| matches!(&item.on, StuckOn::Image { version, .. } if range.contains(version)),
+        );
         per_image.count()
     };
     assert_eq!([item(0), item(1), item(2)], [4, 1, 1]);

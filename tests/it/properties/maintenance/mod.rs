@@ -14,7 +14,7 @@ use cpcap::base::model::version::Version;
 use cpcap::base::yaml;
 use cpcap::gardener::effective;
 use cpcap::gardener::maintenance::{
-    Cluster, Maintenance, Outcome, PlanCache as Plans, UpdateMethod as How, just_after,
+    Cluster, Maintenance, Outcome, PlanCache, UpdateMethod, just_after,
 };
 use cpcap::gardener::matching::Matcher;
 use fastrand::Rng;
@@ -177,7 +177,7 @@ fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
         return true;
     };
     // A worker pool's version may be capped at the control plane's.
-    to.how == How::Capped || Version::parse(to.to).unwrap() > Version::parse(from).unwrap()
+    to.how == UpdateMethod::Capped || Version::parse(to.to).unwrap() > Version::parse(from).unwrap()
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn maintenance_windows_reach_a_fixed_point() {
 #[test]
 fn the_plan_cache_key_covers_all_inputs() {
     each(|maintenance, cluster, now, context| {
-        let plans = Plans::new(Maintenance::new(maintenance.matcher()), now);
+        let plans = PlanCache::new(Maintenance::new(maintenance.matcher()), now);
         let mut renamed = cluster.clone();
         renamed
             .pools
@@ -239,10 +239,12 @@ fn the_plan_cache_key_covers_all_inputs() {
             std::sync::Arc::ptr_eq(&plans.of(cluster), &plans.of(&renamed)),
             "{context}"
         );
-        for kind in variants(cluster) {
+        for variant in variants(cluster) {
             assert!(
-                plans.of(&kind).is_equivalent(&maintenance.plan(&kind, now)),
-                "{kind:?}\n{context}"
+                plans
+                    .of(&variant)
+                    .is_equivalent(&maintenance.plan(&variant, now)),
+                "{variant:?}\n{context}"
             );
         }
     });
@@ -269,9 +271,9 @@ fn variants<'t>(cluster: &Cluster<'t>) -> Vec<Cluster<'t>> {
     changes
         .iter()
         .map(|change| {
-            let mut kind = cluster.clone();
-            change(&mut kind);
-            kind
+            let mut variant = cluster.clone();
+            change(&mut variant);
+            variant
         })
         .collect()
 }

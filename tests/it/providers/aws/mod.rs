@@ -50,27 +50,30 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_is_strict_and_needs_a_header() {
-    let why = |config: &str, webhook| undecodable("aws", config, webhook);
+    let decode_error = |config: &str, webhook| undecodable("aws", config, webhook);
     let unknown = "    machineImages: [{name: gl, image: ami}]\n";
     for webhook in [Webhook::Mutator, Webhook::Validator] {
         assert_eq!(
-            why(unknown, webhook),
+            decode_error(unknown, webhook),
             Some(Undecodable::UnknownFields(vec![
                 "machineImages[0].image".to_owned()
             ]))
         );
         assert_eq!(
-            why(
+            decode_error(
                 "    machineImages: [{name: gl, versions: [{version: 18.04}]}]\n",
                 webhook
             ),
             Some(Undecodable::Value)
         );
-        assert_eq!(why(REGION, webhook), None);
+        assert_eq!(decode_error(REGION, webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(why(headless, Webhook::Validator), Some(Undecodable::Kind));
-    assert_eq!(why(headless, Webhook::Mutator), None);
+    assert_eq!(
+        decode_error(headless, Webhook::Validator),
+        Some(Undecodable::Kind)
+    );
+    assert_eq!(decode_error(headless, Webhook::Mutator), None);
     let header = |kind| {
         format!(
             "  providerConfig: {{apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1, \
@@ -78,14 +81,17 @@ fn decoding_is_strict_and_needs_a_header() {
         )
     };
     assert_eq!(
-        why(&header("WorkerConfig"), Webhook::Mutator),
+        decode_error(&header("WorkerConfig"), Webhook::Mutator),
         Some(Undecodable::Kind)
     );
     assert_eq!(
-        why(&header("WorkerConfig"), Webhook::Validator),
+        decode_error(&header("WorkerConfig"), Webhook::Validator),
         Some(Undecodable::Kind)
     );
-    assert_eq!(why(&header("CloudProfileConfig"), Webhook::Validator), None);
+    assert_eq!(
+        decode_error(&header("CloudProfileConfig"), Webhook::Validator),
+        None
+    );
 }
 
 #[test]
@@ -700,9 +706,9 @@ fn an_empty_list_equals_only_an_empty_list() {
 #[test]
 fn core_and_provider_flavors_have_different_syntax() {
     let bare = config("capabilityFlavors: [{architecture: [amd64]}]");
-    let why = undecodable("aws", &bare, Webhook::Validator);
+    let decode_error = undecodable("aws", &bare, Webhook::Validator);
     assert_eq!(
-        why,
+        decode_error,
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].versions[0].capabilityFlavors[0].architecture".to_owned()
         ]))

@@ -72,30 +72,36 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_is_strict_and_needs_a_header() {
-    let why = |config: &str, webhook| undecodable("azure", config, webhook);
+    let decode_error = |config: &str, webhook| undecodable("azure", config, webhook);
     for webhook in [Webhook::Mutator, Webhook::Validator] {
         let regions = config("regions: []");
         assert_eq!(
-            why(&regions, webhook),
+            decode_error(&regions, webhook),
             Some(Undecodable::UnknownFields(vec![
                 "machineImages[0].versions[0].regions".to_owned()
             ]))
         );
         assert_eq!(
-            why(
+            decode_error(
                 "    countFaultDomains: [{region: eu, count: 4000000000}]\n",
                 webhook
             ),
             Some(Undecodable::Value)
         );
-        assert_eq!(why(&config(OLD), webhook), None);
+        assert_eq!(decode_error(&config(OLD), webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(why(headless, Webhook::Validator), Some(Undecodable::Kind));
-    assert_eq!(why(headless, Webhook::Mutator), None);
+    assert_eq!(
+        decode_error(headless, Webhook::Validator),
+        Some(Undecodable::Kind)
+    );
+    assert_eq!(decode_error(headless, Webhook::Mutator), None);
     let other = "  providerConfig: \
         {apiVersion: azure.provider.extensions.gardener.cloud/v1alpha1, kind: WorkerConfig}\n";
-    assert_eq!(why(other, Webhook::Mutator), Some(Undecodable::Kind));
+    assert_eq!(
+        decode_error(other, Webhook::Mutator),
+        Some(Undecodable::Kind)
+    );
 }
 
 #[test]
@@ -375,7 +381,7 @@ fn id(field: &str, value: &str) -> Vec<String> {
         .iter()
         .map(|fault| fault.replace(".capabilityFlavors[0]", ""))
         .collect();
-    assert_eq!(found, lifted, "a flavor is judged as an entry is");
+    assert_eq!(found, lifted, "a flavor is validated like an entry");
     found
 }
 
@@ -850,13 +856,13 @@ fn only_gallery_types_are_case_insensitive() {
 
 #[test]
 fn core_and_provider_flavors_have_different_syntax() {
-    let why = undecodable(
+    let decode_error = undecodable(
         "azure",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
         Webhook::Validator,
     );
     assert_eq!(
-        why,
+        decode_error,
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].versions[0].capabilityFlavors[0].architecture".to_owned()
         ]))

@@ -70,22 +70,25 @@ fn no_provider_config() {
 
 #[test]
 fn decoding_is_strict_and_needs_a_header() {
-    let why = |config: &str, webhook| undecodable("gcp", config, webhook);
+    let decode_error = |config: &str, webhook| undecodable("gcp", config, webhook);
     for webhook in [Webhook::Mutator, Webhook::Validator] {
         let unknown = "    machineTypes: []\n";
         assert_eq!(
-            why(unknown, webhook),
+            decode_error(unknown, webhook),
             Some(Undecodable::UnknownFields(vec!["machineTypes".to_owned()]))
         );
         assert_eq!(
-            why("    machineImages: [{name: 5}]\n", webhook),
+            decode_error("    machineImages: [{name: 5}]\n", webhook),
             Some(Undecodable::Value)
         );
-        assert_eq!(why(&config(OLD), webhook), None);
+        assert_eq!(decode_error(&config(OLD), webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(why(headless, Webhook::Validator), Some(Undecodable::Kind));
-    assert_eq!(why(headless, Webhook::Mutator), None);
+    assert_eq!(
+        decode_error(headless, Webhook::Validator),
+        Some(Undecodable::Kind)
+    );
+    assert_eq!(decode_error(headless, Webhook::Mutator), None);
 }
 
 #[test]
@@ -510,13 +513,13 @@ fn names_are_case_sensitive() {
 
 #[test]
 fn core_and_provider_flavors_have_different_syntax() {
-    let why = undecodable(
+    let decode_error = undecodable(
         "gcp",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
         Webhook::Validator,
     );
     assert_eq!(
-        why,
+        decode_error,
         Some(Undecodable::UnknownFields(vec![
             "machineImages[0].versions[0].capabilityFlavors[0].architecture".to_owned()
         ]))

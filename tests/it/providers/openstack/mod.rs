@@ -427,27 +427,30 @@ fn errors_point_at_the_value_or_the_nearest_key() {
 
 #[test]
 fn strict_decoding() {
-    let why = |fields: &str| {
-        undecodable("openstack", fields, Webhook::Validator).map(|why| format!("{why:?}"))
+    let decode_error = |fields: &str| {
+        undecodable("openstack", fields, Webhook::Validator).map(|error| format!("{error:?}"))
     };
-    assert_eq!(why("    requestTimeout: 1 minute\n").unwrap(), "Value");
     assert_eq!(
-        why("    keyStoneURL: k\n").unwrap(),
+        decode_error("    requestTimeout: 1 minute\n").unwrap(),
+        "Value"
+    );
+    assert_eq!(
+        decode_error("    keyStoneURL: k\n").unwrap(),
         "UnknownFields([\"keyStoneURL\"])"
     );
     // T27: entries of `providerConfig` need `capabilities`.
     let bare = "    machineImages: \
         [{name: gl, versions: [{version: a, capabilityFlavors: [{architecture: [amd64]}]}]}]\n";
     assert_eq!(
-        why(bare).unwrap(),
+        decode_error(bare).unwrap(),
         "UnknownFields([\"machineImages[0].versions[0].capabilityFlavors[0].architecture\"])"
     );
     assert_eq!(
-        why("    requestTimeout: 1m\n    nodeVolumeAttachLimit: 25\n    useSNAT: false\n"),
+        decode_error("    requestTimeout: 1m\n    nodeVolumeAttachLimit: 25\n    useSNAT: false\n"),
         None
     );
     assert_eq!(
-        why(&format!("  providerConfig:\n{IMAGES}")).unwrap(),
+        decode_error(&format!("  providerConfig:\n{IMAGES}")).unwrap(),
         "Kind"
     );
 }

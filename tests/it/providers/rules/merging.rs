@@ -32,13 +32,13 @@ impl Family {
     }
 
     fn core(&self, image: &str, version: &str) -> String {
-        let what = match self.vocabulary {
+        let architecture_field = match self.vocabulary {
             true => "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
             false => "architectures: [amd64, arm64]",
         };
         format!(
             "  machineImages: [{{name: {image}, updateStrategy: major, versions: [{{version: \
-             {version}, cri: [{{name: containerd}}], {what}}}]}}]\n"
+             {version}, cri: [{{name: containerd}}], {architecture_field}}}]}}]\n"
         )
     }
 

@@ -8,7 +8,7 @@ use cpcap::analysis::resolution::parents::MergedChild;
 use cpcap::base::config::{Operation, ProviderRules};
 use cpcap::base::finding::{Finding, Origin};
 use cpcap::base::model::path::PathStep;
-use cpcap::check::rules::provider::errors as refusals;
+use cpcap::check::rules::provider::errors::report_errors;
 use cpcap::check::rules::{ParentContext, ProviderConfigView, RuleCheck};
 use cpcap::gardener::capability::Vocabulary;
 use cpcap::gardener::effective;
@@ -35,7 +35,7 @@ fn cases(areas: &[&str]) -> Vec<Value> {
 /// The findings of rules about `providerConfig` that a server would report too.
 fn typed(view: &ProviderConfigView<'_>, among: Option<ParentContext<'_>>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (rule, rejection) in refusals::report_errors(view) {
+    for (rule, rejection) in report_errors(view) {
         let mut reporter = rule.reporter_of(view.item, &mut found).among(among);
         reporter.report(rejection);
     }

@@ -353,15 +353,20 @@ fn metal_supports_neither_volumes_nor_zones() {
 fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
     let old = shoot("metal", "eu", "", "");
-    let lost = metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
+    let without_version =
+        metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
     let rejected = ["disallowed-in-shoot FieldValueRequired workers[0].machine.image"];
     assert_eq!(
-        said(&old.replace("maximum: 2", "maximum: 3"), &lost, Some(&old)),
+        said(
+            &old.replace("maximum: 2", "maximum: 3"),
+            &without_version,
+            Some(&old)
+        ),
         rejected
     );
     assert_eq!(said(&old, &metal, Some(&old)), [""; 0]);
     // On create, the API server rejects it before the webhook runs.
-    assert_eq!(said(&old, &lost, None), [""; 0]);
+    assert_eq!(said(&old, &without_version, None), [""; 0]);
 }
 
 #[test]
@@ -380,7 +385,7 @@ fn webhook_checks_are_skipped_when_not_applicable() {
         ..settings(Operation::Create)
     };
     assert_eq!(by(&off, &bad, &[&known], None), [""; 0]);
-    for (what, shoot, profile) in [
+    for (label, shoot, profile) in [
         (
             "in deletion",
             bad.replace(
@@ -447,7 +452,7 @@ fn webhook_checks_are_skipped_when_not_applicable() {
     ] {
         let mut settings = settings(Operation::Update);
         settings.provider_rules = ProviderRules::default();
-        assert_eq!(by(&settings, &shoot, &[&profile], None), [""; 0], "{what}");
+        assert_eq!(by(&settings, &shoot, &[&profile], None), [""; 0], "{label}");
     }
 }
 

@@ -10,7 +10,7 @@ use crate::providers::rules::{
 };
 
 #[test]
-fn the_extension_refuses_an_undecodable_provider_config() {
+fn the_extension_rejects_an_undecodable_provider_config() {
     let text = versions("aws", BOTH, "{version: 1, regons: [{name: eu, ami: a}]}");
     let found = said(&text).1;
     let message = |rule: &str| {
@@ -101,7 +101,7 @@ fn ambiguous_images_are_one_finding_per_version() {
 }
 
 #[test]
-fn duplicate_entry_messages_say_which_one_is_used() {
+fn duplicate_entry_messages_name_the_entry_that_is_used() {
     let twice = "{version: 1.0.0, image: i}, {version: 1.0.0, image: j}";
     let found = messages(&versions("gcp", BOTH, twice), "provider/repeated-entry");
     assert!(

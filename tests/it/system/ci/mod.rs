@@ -8,18 +8,18 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use crate::common::{Dir, root};
-use cpcap::analysis::landscape::{InputFile as Input, parse_files as read};
+use cpcap::analysis::landscape::{InputFile, parse_files};
 use cpcap::base::source::{Source, Sources};
 use serde_json::Value;
 
 /// Parses a YAML document.
 pub(crate) fn yaml(text: &str) -> Value {
     let mut sources = Sources::default();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("file.yaml", text)),
         fault: None,
     }];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let document = &files[0].documents[0];
     assert!(
         document.readable() && document.problems.is_empty(),
@@ -391,13 +391,13 @@ fn documented_command_lines_parse() {
                     .collect();
                 let parsed = cpcap::cli::Cli::command().try_get_matches_from(&words);
                 if let Err(error) = parsed {
-                    use clap::error::ErrorKind as Kind;
+                    use clap::error::ErrorKind;
                     // Prose may omit required arguments and use placeholders.
                     let fine = match error.kind() {
-                        Kind::DisplayHelp
-                        | Kind::DisplayVersion
-                        | Kind::MissingRequiredArgument => true,
-                        Kind::InvalidValue | Kind::ValueValidation => {
+                        ErrorKind::DisplayHelp
+                        | ErrorKind::DisplayVersion
+                        | ErrorKind::MissingRequiredArgument => true,
+                        ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
                             words
                                 .iter()
                                 .any(|word| word.chars().any(char::is_uppercase))

@@ -117,9 +117,11 @@ fn cargo_commands_use_the_lock_file() {
         paths.extend(below.filter(|path| !path.ends_with("package/out")));
     }
     // Match to the end of the command in prose, a shell script or a Python list.
-    let command = Regex::new(
-        r#"\bcargo"?,? "?(?:add|bench|build|check|clippy|doc|fetch|install|metadata|package|publish|run|test|tree)\b[^\n`;|&)]*"#,
-    )
+    let command = Regex::new(concat!(
+        r#"\bcargo"?,? "?"#,
+        "(?:add|bench|build|check|clippy|doc|fetch|install|metadata|package|publish|run|test|tree)",
+        r"\b[^\n`;|&)]*",
+    ))
     .unwrap();
     let (mut wrong, mut count) = (Vec::new(), 0);
     for path in paths {

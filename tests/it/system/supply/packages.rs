@@ -63,7 +63,10 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
     }
     let mut broken = bom.clone();
     broken["components"][0]["type"] = json!("crate");
-    assert!(!validator.is_valid(&broken), "the schema refuses nothing");
+    assert!(
+        !validator.is_valid(&broken),
+        "the schema accepts an invalid document"
+    );
 
     let components = names(&bom["components"]);
     let linked = linked();

@@ -341,13 +341,14 @@ fn permission_errors() {
             let before = contents(dir.path());
             let ran = said(&mut user(dir.path(), &script));
             assert_eq!((ran.code, &before), (Some(2), &contents(dir.path())));
-            let why = if bits == 0o444 {
+            let reason = if bits == 0o444 {
                 "the file is read-only"
             } else {
                 "permission denied for the current user"
             };
             assert!(
-                ran.stderr.contains(&format!("cannot write a.yaml: {why}")),
+                ran.stderr
+                    .contains(&format!("cannot write a.yaml: {reason}")),
                 "{ran:?}"
             );
         }
@@ -435,7 +436,7 @@ fn concurrent_modifications_are_detected() {
     for writer in WRITERS.iter().filter(|writer| writer.changes).chain([&odd]) {
         let file = writer.args.split(' ').find(|word| word.ends_with(".yaml"));
         let file = file.unwrap();
-        for (why, meanwhile) in MEANWHILE {
+        for (reason, meanwhile) in MEANWHILE {
             let dir = writer.dir();
             dir.write(file, fs::read(dir.path().join("a.yaml")).unwrap());
             let pipe = dir.path().join("pipe.yaml");
@@ -465,7 +466,7 @@ fn concurrent_modifications_are_detected() {
             super::reads_well(&stderr);
             assert_eq!(output.status.code(), Some(2), "{args}: {stderr}");
             assert!(
-                stderr.contains(&format!("cannot write {file}: {why}")),
+                stderr.contains(&format!("cannot write {file}: {reason}")),
                 "{args}: {stderr}"
             );
             assert_eq!(after, fs::read(&path).ok(), "{args}");
