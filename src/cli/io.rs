@@ -176,6 +176,57 @@ impl Io<'_> {
     }
 }
 
+/// A stream that discards its output once the reader has gone away.
+struct ClosableStream<'a> {
+    inner: &'a mut dyn Write,
+    is_closed: bool,
+}
+
+impl<'a> ClosableStream<'a> {
+    fn new(inner: &'a mut dyn Write) -> Self {
+        Self {
+            inner,
+            is_closed: false,
+        }
+    }
+
+    /// Returns the result of `operation`, or `discarded` if the pipe is closed.
+    fn run_unless_closed<T>(
+        &mut self,
+        discarded: T,
+        operation: impl FnOnce(&mut dyn Write) -> io::Result<T>,
+    ) -> io::Result<T> {
+        if !self.is_closed {
+            match operation(self.inner) {
+                Err(error) if error.kind() == io::ErrorKind::BrokenPipe => self.is_closed = true,
+                result => return result,
+            }
+        }
+        Ok(discarded)
+    }
+}
+
+impl Write for ClosableStream<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.run_unless_closed(bytes.len(), |stream| stream.write(bytes))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.run_unless_closed((), |stream| stream.flush())
+    }
+}
+
+/// Lets `run` continue after a pipe closes, as in `| head`, so that it reaches its exit code.
+pub(super) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+    run(&mut Io {
+        stdin: &mut *io.stdin,
+        stdout: &mut ClosableStream::new(&mut *io.stdout),
+        stderr: &mut ClosableStream::new(&mut *io.stderr),
+        cwd: io.cwd.clone(),
+        ..*io
+    })
+}
+
 /// Returns the current system time.
 pub(super) fn system_time() -> Time {
     let seconds = SystemTime::now()

@@ -156,6 +156,14 @@ pub fn run_parsed(cli: &Cli, io: &mut Io<'_>) -> Exit {
 }
 
 fn dispatch_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
+    match cli.command {
+        // The language server has to stop when its client goes away.
+        CliCommand::Lsp(_) => run_command(cli, io, plugin),
+        _ => io::ignore_closed_pipes(io, |io| run_command(cli, io, plugin)),
+    }
+}
+
+fn run_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
     let result = match &cli.command {
         CliCommand::Lint(args) => lint::run(args, io),
         CliCommand::Match(args) => match_::run(args, io),
@@ -185,7 +193,7 @@ fn dispatch_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
 
 /// Flushes stdout, reports any error and returns the exit code.
 fn finish_command(result: CliResult, io: &mut Io<'_>) -> Exit {
-    // A closed pipe, as in `| head`, does not change the result.
+    // Only the help and the language server see a closed pipe, and neither has a verdict.
     let flushed = |exit| match io.stdout.flush() {
         Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(exit),
         flushed => flushed.map(|()| exit).map_err(CliError::from),

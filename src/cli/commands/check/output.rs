@@ -67,11 +67,7 @@ pub(super) fn write_report(
             io,
         )?);
     }
-    match io.stdout.write_all(&stdout) {
-        // A closed pipe must not turn a failed check into exit code 0.
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-        written => Ok(written?),
-    }
+    Ok(io.stdout.write_all(&stdout)?)
 }
 
 fn format_report(

@@ -54,7 +54,8 @@ fn lint_and_report(
     io: &mut Io<'_>,
 ) -> CliResult {
     if args.fix || args.diff {
-        require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), "fixing")?;
+        let names = landscapes.iter().map(LoadedInputs::landscape);
+        require_one_landscape(names, "fixing without a file argument")?;
     }
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
@@ -76,10 +77,9 @@ fn lint_and_report(
     } else {
         outcome.trace_rendered(sources);
         let stream = FindingsStream::Output;
-        match write_findings(args, deny, destinations, (&outcome, sources), stream, io) {
-            Ok(false) => Exit::Failure,
-            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => return Err(error.into()),
-            _ => exit_code(&outcome, deny),
+        match write_findings(args, deny, destinations, (&outcome, sources), stream, io)? {
+            true => exit_code(&outcome, deny),
+            false => Exit::Failure,
         }
     };
     Ok(if is_ambiguous { Exit::Failure } else { exit })
@@ -354,7 +354,7 @@ fn write_findings(
     {
         io.complain(&warning);
     }
-    // Write the files first, so that they exist even if stdout is a closed pipe.
+    // Write the files first, so that they exist even if stdout cannot be written.
     let mut written = true;
     for (format, path) in destinations
         .iter()
