@@ -1,5 +1,7 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
+use std::collections::HashSet;
+
 use crate::base::config::file::NAME;
 use crate::base::model::object::ObjectKind;
 use crate::cli::inputs;
@@ -8,7 +10,7 @@ use crate::cli::landscapes::content::{
     parse_documents, top_level_value,
 };
 use crate::cli::landscapes::helm::GardenerChart;
-use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::inventory::{SourceInventory, values_files};
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
@@ -73,7 +75,7 @@ impl ManifestLoader<'_> {
         for chart in &inventory.charts {
             self.find_chart_gaps(tree, chart, search);
         }
-        self.find_values_gaps(tree, &inventory, search);
+        self.find_values_gaps(tree, &inventory, search, &|_| true);
         if search.mode == LoadMode::Configured {
             for path in &inventory.object_files {
                 let is_changed = self.is_changed(path);
@@ -219,12 +221,40 @@ impl ManifestLoader<'_> {
         }
     }
 
+    /// Finds changed files that were values in the base, but are deleted or have lost their keys.
+    /// `configured` holds the values files of the base's landscapes.
+    pub(crate) fn find_former_values_gaps(
+        &mut self,
+        base: Revision<'_>,
+        search: GapSearch<'_>,
+        configured: &HashSet<String>,
+    ) {
+        let (head, inventory) = (self.head, self.inventory(base, search.directory));
+        // The removal of a landscape, a release or a chart is reported on its own.
+        let deployers = inventory.deployers.iter();
+        let deployed: HashSet<&str> = deployers
+            .flat_map(|deployer| values_files(base.tree, deployer))
+            .collect();
+        let mut removed_charts: Vec<&GardenerChart> = inventory.charts.iter().collect();
+        removed_charts.retain(|chart| !head.contains(&chart.file));
+        let is_candidate = |path: &str| {
+            !configured.contains(path)
+                && !deployed.contains(path)
+                && !removed_charts.iter().any(|chart| {
+                    inventory.may_be_values(chart, path)
+                        && chart.reads_values(path, &base.tree.read_lossy(path))
+                })
+        };
+        self.find_values_gaps(base.tree, &inventory, search, &is_candidate);
+    }
+
     /// A script can pass any file to Helm, so files that nothing refers to are matched by their keys.
     fn find_values_gaps(
         &mut self,
         tree: &FileTree,
         inventory: &SourceInventory,
         search: GapSearch<'_>,
+        is_candidate: &dyn Fn(&str) -> bool,
     ) {
         for path in tree.manifests_in(search.directory) {
             if !self.is_changed(path)
@@ -232,6 +262,7 @@ impl ManifestLoader<'_> {
                 || self.cache.values_paths.contains(path)
                 || inventory.object_files.contains(path)
                 || self.cache.unchecked.contains_key(path)
+                || !is_candidate(path)
             {
                 continue;
             }

@@ -1,6 +1,6 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
 use ignore::gitignore::Gitignore;
@@ -58,6 +58,8 @@ struct Proposer<'a> {
     loader: ManifestLoader<'a>,
     landscapes: Vec<ProposedLandscape>,
     remarks: Vec<String>,
+    /// The files that were tried as values, each with the reason if no chart uses it.
+    tried_values: BTreeMap<String, Option<String>>,
 }
 
 pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
@@ -76,6 +78,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         },
         landscapes: Vec::new(),
         remarks: Vec::new(),
+        tried_values: BTreeMap::new(),
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
@@ -119,7 +122,8 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
     let Proposer {
         mut loader,
         mut landscapes,
-        remarks,
+        mut remarks,
+        tried_values,
     } = proposer;
     let mut manifests = plain
         .iter()
@@ -139,6 +143,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
         _ => None,
     };
+    remarks.extend(tried_values.into_values().flatten());
     share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
     share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
     Proposal {
@@ -301,12 +306,31 @@ impl Proposer<'_> {
                     .filter(|part| !file.ends_with(part));
                 let stem = stem.unwrap_or(split_path(parent).1).replace("values", "");
                 self.record(&landscape_name(&stem), source, trial);
+                self.tried_values.insert(last.to_owned(), None);
+            } else {
+                let remark = describe_unused_values(&source, &trial);
+                self.tried_values
+                    .entry(last.to_owned())
+                    .or_insert(Some(remark));
             }
         }
         if !is_used {
             self.record(&landscape_name(""), helm(&[]), defaults);
         }
     }
+}
+
+/// Explains why a values file is not proposed. Other commands report such a file as not rendered.
+fn describe_unused_values(source: &ManifestSource, trial: &TrialOutcome) -> String {
+    let reason = match trial {
+        TrialOutcome::Objects(..) => "renders the same Gardener objects as the chart's defaults",
+        TrialOutcome::Empty => "renders no Gardener objects",
+        TrialOutcome::Failed(_) | TrialOutcome::RendererMissing => "does not render",
+    };
+    format!(
+        "`{}` was left out: it {reason}; add the values file to a landscape, or to `exclude`",
+        format_source(source)
+    )
 }
 
 /// Moves each landscape that has objects of `kind` but not of `other`, and that defines nothing which

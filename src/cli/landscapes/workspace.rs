@@ -392,8 +392,27 @@ impl<'a> Workspace<'a> {
         for revision in self.loader.revisions() {
             if mode != LoadMode::Selected && (searches_base || revision.is_head) {
                 self.loader.find_gaps(revision, search);
+            } else if mode == LoadMode::Configured {
+                let configured = self.list_base_values_files();
+                self.loader
+                    .find_former_values_gaps(revision, search, &configured);
             }
         }
+    }
+
+    /// Returns the values files that the landscapes of the base pass to Helm.
+    fn list_base_values_files(&self) -> HashSet<String> {
+        let config_file = self.config_files[0].as_deref();
+        let directory = config_file.map_or("", |file| split_path(file).0);
+        let landscapes = self.base_landscapes().iter();
+        landscapes
+            .flat_map(|landscape| &landscape.sources)
+            .flat_map(|source| match source {
+                ManifestSource::Helm(release) => release.values.as_slice(),
+                _ => &[],
+            })
+            .filter_map(|path| join_path(directory, path))
+            .collect()
     }
 
     /// Notes that the target branch has moved. Call it before the landscapes are loaded.
