@@ -9,7 +9,7 @@ use crate::check::fix::{FixJob, FixResult, fix_applied};
 use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::Io;
 use crate::cli::disk::describe_io_error;
-use crate::cli::edits::{FileEdits, PendingEdits, print_diff, write_source};
+use crate::cli::edits::{FileEdits, PendingEdits, SourceEditError, print_diff, write_source};
 use crate::cli::runner::LoadedInputs;
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
@@ -93,6 +93,15 @@ fn move_to_source_files(
             io.complain(&format!(
                 "warning: rendered manifests were not fixed: {error}"
             ));
+            if let SourceEditError::SideEffect {
+                is_selected: false, ..
+            } = error
+            {
+                io.print_detail(
+                    "help: if the shared source is a manifest, such as a Kustomize base, run \
+                     `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand",
+                );
+            }
             result.take_back(&rendered, &loaded.sources, job);
         }
     }

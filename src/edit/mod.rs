@@ -34,5 +34,5 @@ pub(crate) use restructure::{
     scalar_to_reference, unnest_entry,
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
-pub(crate) use transfer::{FileTexts, Transfer, first_difference};
+pub(crate) use transfer::{FileTexts, Transfer, changed_paths, first_difference};
 pub(crate) use unified_diff::unified_diff;

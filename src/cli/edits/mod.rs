@@ -27,8 +27,8 @@ use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
 
-pub(super) use resolution::FileEdits;
-use resolution::{LandscapeEdits, SourceEditError};
+use resolution::LandscapeEdits;
+pub(super) use resolution::{FileEdits, SourceEditError};
 
 /// The last midnight that RFC 3339 can represent, 9999-12-31.
 const LAST_MIDNIGHT: i64 = 253_402_214_400;
@@ -279,6 +279,10 @@ fn report_error(error: &SourceEditError, io: &mut Io<'_>) {
         SourceEditError::SideEffect { .. } => io.print_detail(
             "help: if profiles share the source, edit them together; otherwise make the edit \
                  by hand",
+        ),
+        SourceEditError::UnplannedChange { .. } => io.print_detail(
+            "help: a patch may address a list item by an index that the edit shifts; make the \
+             edit by hand, and update the patch",
         ),
         SourceEditError::Conflict { .. } => io.print_detail(
             "help: run the command without --write to compare the plans of the landscapes",

@@ -13,7 +13,7 @@ use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::cli::landscapes::{LandscapePreview, RenderedLandscape};
 use crate::cli::runner::LoadedInputs;
 use crate::cli::{CliError, Io};
-use crate::edit::{FileTexts, Transfer, find_dropped_comments, first_difference};
+use crate::edit::{FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference};
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);
@@ -46,6 +46,12 @@ pub(in crate::cli) enum SourceEditError {
         field: String,
         landscape: Option<String>,
         is_selected: bool,
+    },
+    /// In an edited manifest, the edit also changes a field that no landscape planned to change.
+    UnplannedChange {
+        location: String,
+        manifest: String,
+        field: String,
     },
     /// Another landscape needs a different edit of the same source.
     Conflict {
@@ -89,6 +95,14 @@ impl fmt::Display for SourceEditError {
                     .iter()
                     .try_for_each(|name| write!(f, " in landscape `{name}`"))
             }
+            Self::UnplannedChange {
+                location,
+                manifest,
+                field,
+            } => write!(
+                f,
+                "editing {location} would also change {field} of {manifest}"
+            ),
             Self::Conflict {
                 location,
                 manifest,
@@ -294,8 +308,14 @@ impl FileEdits {
             let manifest = after.manifests.get(path).or(before.manifests.get(path));
             let manifest = manifest.map_or("", Source::name).to_owned();
             let location = self.describe_locations(sources);
-            return Err(match expected {
-                Some(_) => SourceEditError::Conflict {
+            let unplanned = expected.map(|expected| find_unplanned_field(new, expected, plans));
+            return Err(match unplanned {
+                Some(Some(field)) => SourceEditError::UnplannedChange {
+                    location,
+                    manifest,
+                    field,
+                },
+                Some(None) => SourceEditError::Conflict {
                     location,
                     manifest,
                     field,
@@ -338,6 +358,25 @@ impl Renderer<'_, '_> {
             .map(|(file, text)| (self.sources.get(*file), text.as_str()));
         self.preview.render(name, edited, self.io)
     }
+}
+
+/// Returns a field in which `rendered` differs from `expected`, although no plan changes it.
+fn find_unplanned_field(
+    rendered: &str,
+    expected: &str,
+    plans: &[LandscapeEdits<'_>],
+) -> Option<String> {
+    let mut planned = Vec::new();
+    for (loaded, edits) in plans {
+        for file in edits.descriptions.keys() {
+            let (old, new) = (loaded.sources.get(*file), edits.sources.get(*file));
+            planned.extend(changed_paths(old.text(), new.text()));
+        }
+    }
+    changed_paths(rendered, expected).into_iter().find(|field| {
+        let overlaps = |path: &String| field.starts_with(path) || path.starts_with(field);
+        !planned.iter().any(overlaps)
+    })
 }
 
 fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {

@@ -225,7 +225,8 @@ fn edits_overlap(left: Span, right: Span) -> bool {
     spans_conflict(left, right) && !(left.is_empty() && right.is_empty())
 }
 
-fn changed_paths(current: &str, intended: &str) -> Vec<String> {
+/// Returns the fields in which two manifests differ.
+pub(crate) fn changed_paths(current: &str, intended: &str) -> Vec<String> {
     if current == intended {
         return Vec::new();
     }
