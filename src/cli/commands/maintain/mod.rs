@@ -27,6 +27,8 @@ use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUp
 
 use args::{MaintainArgs, MaintainFormat};
 
+const SUMMARY_WITHOUT_SHOOTS: &str = "--summary requires Shoots; pass their files";
+
 pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     let start = TimeArg::or_now(args.from.or(args.at), io.now);
     let resolved = |when: Option<TimeArg>| when.map(|when| when.resolve(io.now));
@@ -56,11 +58,39 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Maintain, Preview::default());
-    args.shoots
+    let may_have_sections = request.per_landscape && args.input.landscapes.landscape.is_none();
+    let (mut has_skipped, mut has_forecast) = (false, false);
+    let exit = args
+        .shoots
         .run(command, &request, io, |loaded, snapshot, problems, io| {
             loaded.selection.warn_about_shared_file(io);
+            if may_have_sections
+                && loaded.landscape().is_some()
+                && args.is_summary()
+                && is_about_profiles(args, snapshot.input)
+            {
+                has_skipped = true;
+                writeln!(io.stdout, "No Shoots to summarize")?;
+                return Ok(Exit::Success);
+            }
+            has_forecast = true;
             forecast_landscape(args, start, loaded, snapshot, problems, io)
-        })
+        })?;
+    if has_skipped && !has_forecast {
+        io.stdout.flush()?;
+        return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
+    }
+    Ok(exit)
+}
+
+/// Returns whether the input has profiles, but no Shoots to forecast.
+fn is_about_profiles(args: &MaintainArgs, landscape: &Landscape<'_>) -> bool {
+    let mut items = landscape.items.iter();
+    args.has_only_profiles()
+        || !args.shoots.is_set()
+            && !landscape.items.is_empty()
+            && items.all(|item| item.body.profile().is_some())
+            && input_errors::files_with_syntax_problems(&[landscape]).is_empty()
 }
 
 fn forecast_landscape(
@@ -91,18 +121,9 @@ fn forecast_landscape(
             messages::pluralize(left_out, "Shoot")
         ));
     }
-    let only_profiles = !args.shoots.is_set()
-        && !landscape.items.is_empty()
-        && landscape
-            .items
-            .iter()
-            .all(|item| item.body.profile().is_some())
-        && input_errors::files_with_syntax_problems(&[landscape]).is_empty();
-    if args.has_only_profiles() || only_profiles {
+    if is_about_profiles(args, landscape) {
         if args.is_summary() {
-            return Err(CliError::input(
-                "--summary requires Shoots; pass their files",
-            ));
+            return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
         }
         let requested = (start, run.range());
         maintain::forecast_profiles(landscape, context, sources, rules, requested, |forecast| {
