@@ -89,13 +89,13 @@ fn run(target: &Target, seed: u64, count: u64) -> bool {
         worst = worst.max(took);
         // Measure again in CPU time, in case the machine was busy.
         let is_slow = failure.is_none() && took > LONG && {
-            let before = worked(begin);
+            let before = cpu_time(begin);
             let _ = engine::failure(target, &input);
-            worked(begin).saturating_sub(before) > LONG
+            cpu_time(begin).saturating_sub(before) > LONG
         };
         let failure = failure.or_else(|| is_slow.then(|| format!("{took:?}")));
         if let Some(failure) = failure {
-            let place = keep(&format!("{}-{seed}-{n}", target.name), &input);
+            let place = save_input(&format!("{}-{seed}-{n}", target.name), &input);
             eprintln!("FAILED {}, {}: {failure}", target.name, place.display());
             return false;
         }
@@ -109,7 +109,7 @@ fn run(target: &Target, seed: u64, count: u64) -> bool {
 }
 
 /// This thread's CPU time, or wall-clock time if that is unavailable.
-fn worked(begin: Instant) -> Duration {
+fn cpu_time(begin: Instant) -> Duration {
     std::fs::read_to_string("/proc/thread-self/schedstat")
         .ok()
         .and_then(|stat| stat.split(' ').next()?.parse().ok())
@@ -117,7 +117,7 @@ fn worked(begin: Instant) -> Duration {
 }
 
 /// Saves a failing input in `target/fuzz`.
-fn keep(name: &str, input: &[u8]) -> PathBuf {
+fn save_input(name: &str, input: &[u8]) -> PathBuf {
     let dir = root().join("target/fuzz");
     std::fs::create_dir_all(&dir).unwrap();
     let place = dir.join(name);
@@ -136,7 +136,7 @@ fn compare(seed: u64, count: u64) -> bool {
         match trees::compare(&input) {
             Ok(found) => (documents, quick) = (documents + found.0, quick + found.1),
             Err(difference) => {
-                let place = keep(&format!("trees-{seed}-{n}"), input.as_bytes());
+                let place = save_input(&format!("trees-{seed}-{n}"), input.as_bytes());
                 eprintln!("FAILED trees, {}: {difference}", place.display());
                 differences += 1;
                 if differences == 20 {

@@ -49,7 +49,7 @@ fn lint(sources: &Sources, validated: &[InputFile], settings: &Settings) -> Lint
 }
 
 /// A finding's content without its location.
-fn says(finding: &Finding) -> String {
+fn describe_finding(finding: &Finding) -> String {
     let subject = &finding.subject;
     format!(
         "{} {:?} {:?} {:?} {} {:?} {:?} {:?} {} {:?}",
@@ -68,7 +68,7 @@ fn says(finding: &Finding) -> String {
 
 /// All spans of findings and fixes are in bounds. Results are deterministic and independent of file
 /// order.
-pub fn judging(bytes: &[u8]) -> Result<(), String> {
+pub fn linting(bytes: &[u8]) -> Result<(), String> {
     let [one, other] = texts(bytes, |tape| {
         let mut objects = objects(tape);
         let rest = objects.split_off(objects.len().min(1));
@@ -125,7 +125,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
         let mut all: Vec<String> = outcome
             .findings
             .iter()
-            .map(|finding| format!("{:?} {}", finding.place, says(finding)))
+            .map(|finding| format!("{:?} {}", finding.place, describe_finding(finding)))
             .collect();
         all.sort();
         all
@@ -388,7 +388,7 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
     ];
     fn value(tape: &mut Tape<'_>, depth: usize) -> Value {
         match tape.below(if depth > 2 { 4 } else { 7 }) {
-            0 | 1 => Value::from(tape.of(&TEXTS)),
+            0 | 1 => Value::from(tape.pick(&TEXTS)),
             2 => Value::from(tape.chance(128)),
             3 => Value::from(tape.byte()),
             4 | 5 => (0..tape.below(4)).map(|_| value(tape, depth + 1)).collect(),
@@ -399,9 +399,9 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
         let mut map = serde_json::Map::new();
         for _ in 0..tape.below(5) {
             let key = if tape.chance(60) {
-                tape.of(&["paths", "all", "VersionClassificationLifecycle", "x"])
+                tape.pick(&["paths", "all", "VersionClassificationLifecycle", "x"])
             } else {
-                tape.of(&file::KEYS)
+                tape.pick(&file::KEYS)
             };
             map.insert(key.to_owned(), value(tape, depth));
         }
@@ -413,7 +413,7 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
 
 /// The result of a diff in one direction.
 #[derive(Debug)]
-struct Told {
+struct DiffSummary {
     /// Each object with its state.
     objects: BTreeSet<(String, ChangeState)>,
     /// The number of objects that changed or have any impact.
@@ -422,7 +422,7 @@ struct Told {
     entries: BTreeSet<(String, ImpactKind, String)>,
 }
 
-fn told(old: &str, new: &str) -> Option<Told> {
+fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
     let mut sources = Sources::default();
     let [old, new] =
         [("old.yaml", old), ("new.yaml", new)].map(|(name, text)| input(&mut sources, name, text));
@@ -441,7 +441,7 @@ fn told(old: &str, new: &str) -> Option<Told> {
         if !diff.unreadable.is_empty() || diff.refused.iter().any(is_repeated) {
             return None;
         }
-        let mut findings = Told {
+        let mut findings = DiffSummary {
             objects: BTreeSet::new(),
             changed: 0,
             entries: BTreeSet::new(),
@@ -529,14 +529,15 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
     });
     let context = format!("{one}\n=====\n{other}");
     for text in [&one, &other] {
-        if let Some(findings) = told(text, text) {
+        if let Some(findings) = summarize_diff(text, text) {
             ensure!(
                 findings.changed == 0,
                 "{findings:?} between equal texts: {text}"
             );
         }
     }
-    let (Some(forward), Some(back)) = (told(&one, &other), told(&other, &one)) else {
+    let (Some(forward), Some(back)) = (summarize_diff(&one, &other), summarize_diff(&other, &one))
+    else {
         return Ok(());
     };
     let state = |state: ChangeState| match state {
@@ -551,7 +552,7 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
         ImpactKind::Incompatible => ImpactKind::Compatible,
         same => same,
     };
-    let mirrored = Told {
+    let mirrored = DiffSummary {
         changed: back.changed,
         objects: back
             .objects
@@ -599,7 +600,7 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
             [edit.below(text.len() + 1), edit.below(text.len() + 1)].map(|at| Span::at(at).start);
         places.sort_unstable();
         let [start, end] = places.map(|at| positions.byte(positions.position(at)));
-        let replacement = edit.of(&["", "x", "\n", "\r\n", "\u{1f600}", "- a: b\n"]);
+        let replacement = edit.pick(&["", "x", "\n", "\r\n", "\u{1f600}", "- a: b\n"]);
         let range = lsp_types::Range::new(positions.position(start), positions.position(end));
         let change = TextDocumentContentChangeEvent {
             range: Some(range),

@@ -86,26 +86,26 @@ fn capabilities(tape: &mut Tape<'_>) -> Value {
     for (name, values) in CAPABILITIES {
         if tape.chance(160) {
             let known = 2 + tape.below(2);
-            let some = tape.some(&values[..known]);
+            let some = tape.pick_subset(&values[..known]);
             map.insert(name.to_owned(), json!(some));
         }
     }
     Value::Object(map)
 }
 
-fn life(tape: &mut Tape<'_>, entry: &mut Value) {
+fn add_lifecycle(tape: &mut Tape<'_>, entry: &mut Value) {
     match tape.below(4) {
         0 => {}
-        1 => entry["classification"] = json!(tape.of(&CLASSES)),
+        1 => entry["classification"] = json!(tape.pick(&CLASSES)),
         2 => {
-            entry["classification"] = json!(tape.of(&CLASSES));
-            entry["expirationDate"] = json!(tape.of(&DATES));
+            entry["classification"] = json!(tape.pick(&CLASSES));
+            entry["expirationDate"] = json!(tape.pick(&DATES));
         }
         _ => {
             entry["lifecycle"] = list(
                 tape,
                 3,
-                |tape, _| json!({"classification": tape.of(&CLASSES), "startTime": tape.of(&DATES)}),
+                |tape, _| json!({"classification": tape.pick(&CLASSES), "startTime": tape.pick(&DATES)}),
             );
         }
     }
@@ -124,7 +124,7 @@ fn name(tape: &mut Tape<'_>, names: &[&'static str], at: usize) -> &'static str 
 fn kubernetes(tape: &mut Tape<'_>) -> Value {
     list(tape, 4, |tape, at| {
         let mut entry = json!({"version": name(tape, &KUBERNETES, at)});
-        life(tape, &mut entry);
+        add_lifecycle(tape, &mut entry);
         entry
     })
 }
@@ -133,25 +133,25 @@ fn images(tape: &mut Tape<'_>, with_capabilities: bool) -> Value {
     list(tape, 2, |tape, at| {
         let mut image = json!({"name": name(tape, &IMAGES, at)});
         if tape.chance(190) {
-            image["updateStrategy"] = json!(tape.of(&STRATEGIES));
+            image["updateStrategy"] = json!(tape.pick(&STRATEGIES));
         }
         image["versions"] = list(tape, 4, |tape, at| {
             let mut entry = json!({"version": name(tape, &VERSIONS, at)});
-            life(tape, &mut entry);
+            add_lifecycle(tape, &mut entry);
             if tape.chance(60) {
-                entry["kubeletVersionConstraint"] = json!(tape.of(&CONSTRAINTS));
+                entry["kubeletVersionConstraint"] = json!(tape.pick(&CONSTRAINTS));
             }
             if tape.chance(60) {
                 entry["inPlaceUpdates"] =
-                    json!({"supported": true, "minVersionForUpdate": tape.of(&VERSIONS)});
+                    json!({"supported": true, "minVersionForUpdate": tape.pick(&VERSIONS)});
             }
             if tape.chance(60) {
-                entry["cri"] = json!([{"name": tape.of(&["containerd", "docker"])}]);
+                entry["cri"] = json!([{"name": tape.pick(&["containerd", "docker"])}]);
             }
             if with_capabilities {
                 entry["capabilityFlavors"] = list(tape, 3, |tape, _| capabilities(tape));
             } else if tape.chance(128) {
-                entry["architectures"] = json!(tape.some(&["amd64", "arm64"]));
+                entry["architectures"] = json!(tape.pick_subset(&["amd64", "arm64"]));
             }
             entry
         });
@@ -163,21 +163,21 @@ fn machines(tape: &mut Tape<'_>, with_capabilities: bool) -> Value {
     list(tape, 3, |tape, at| {
         let mut machine = json!({
             "name": name(tape, &MACHINES, at),
-            "cpu": tape.of(&["2", "4", "500m"]),
+            "cpu": tape.pick(&["2", "4", "500m"]),
             "gpu": "0",
-            "memory": tape.of(&SIZES),
+            "memory": tape.pick(&SIZES),
         });
         if with_capabilities {
             machine["capabilities"] = capabilities(tape);
         } else if tape.chance(128) {
-            machine["architecture"] = json!(tape.of(&["amd64", "arm64"]));
+            machine["architecture"] = json!(tape.pick(&["amd64", "arm64"]));
         }
         if tape.chance(40) {
             machine["usable"] = json!(tape.chance(128));
         }
         if tape.chance(30) {
             machine["storage"] =
-                json!({"class": "standard", "size": tape.of(&SIZES), "type": "gp3"});
+                json!({"class": "standard", "size": tape.pick(&SIZES), "type": "gp3"});
         }
         machine
     })
@@ -188,20 +188,20 @@ fn provider(tape: &mut Tape<'_>, provider_type: &str, images: &Value) -> Value {
     let artifact = |tape: &mut Tape<'_>, entry: &mut Value| match provider_type {
         "aws" => {
             entry["regions"] = tape
-                .some(&REGIONS)
+                .pick_subset(&REGIONS)
                 .iter()
                 .map(|region| json!({"name": region, "ami": format!("ami-{}", tape.below(3))}))
                 .collect();
         }
         "openstack" => {
             entry["regions"] = tape
-                .some(&REGIONS)
+                .pick_subset(&REGIONS)
                 .iter()
                 .map(|region| json!({"name": region, "id": format!("id-{}", tape.below(3))}))
                 .collect();
         }
-        "azure" => entry["urn"] = json!(tape.of(&["a:b:c:1", "a:b:c:2", "a:b"])),
-        _ => entry["image"] = json!(tape.of(&["projects/a/b", "projects/c/d", ""])),
+        "azure" => entry["urn"] = json!(tape.pick(&["a:b:c:1", "a:b:c:2", "a:b"])),
+        _ => entry["image"] = json!(tape.pick(&["projects/a/b", "projects/c/d", ""])),
     };
     let mut mapped = Vec::new();
     for image in images.as_array().into_iter().flatten() {
@@ -238,7 +238,7 @@ fn volumes(tape: &mut Tape<'_>) -> Value {
     list(tape, 2, |tape, at| {
         let mut volume = json!({"name": name(tape, &VOLUMES, at), "class": "standard"});
         if tape.chance(60) {
-            volume["minSize"] = json!(tape.of(&SIZES));
+            volume["minSize"] = json!(tape.pick(&SIZES));
         }
         volume
     })
@@ -251,7 +251,7 @@ fn regions(tape: &mut Tape<'_>) -> Value {
             region["zones"] = list(tape, 2, |tape, at| {
                 let mut zone = json!({"name": (["a", "b"][at % 2])});
                 if tape.chance(60) {
-                    zone["unavailableMachineTypes"] = json!([tape.of(&MACHINES)]);
+                    zone["unavailableMachineTypes"] = json!([tape.pick(&MACHINES)]);
                 }
                 zone
             });
@@ -262,7 +262,7 @@ fn regions(tape: &mut Tape<'_>) -> Value {
 
 /// A CloudProfile.
 pub fn profile(tape: &mut Tape<'_>) -> Value {
-    let provider_type = tape.of(&TYPES);
+    let provider_type = tape.pick(&TYPES);
     let with_capabilities = tape.below(3) != 1;
     let mut spec = json!({"type": provider_type, "kubernetes": {"versions": kubernetes(tape)}});
     if with_capabilities {
@@ -288,7 +288,7 @@ pub fn profile(tape: &mut Tape<'_>) -> Value {
         spec["providerConfig"] = provider(tape, provider_type, &spec["machineImages"].clone());
     }
     if tape.chance(30) {
-        spec["bastion"] = json!({"machineImage": {"name": tape.of(&IMAGES)}, "machineType": {"name": tape.of(&MACHINES)}});
+        spec["bastion"] = json!({"machineImage": {"name": tape.pick(&IMAGES)}, "machineType": {"name": tape.pick(&MACHINES)}});
     }
     if tape.chance(30) {
         spec["limits"] = json!({"maxNodesTotal": tape.below(9)});
@@ -322,7 +322,7 @@ pub fn child(tape: &mut Tape<'_>) -> Value {
         spec["limits"] = json!({"maxNodesTotal": tape.below(9)});
     }
     if tape.chance(60) {
-        let provider_type = tape.of(&TYPES);
+        let provider_type = tape.pick(&TYPES);
         spec["providerConfig"] = provider(tape, provider_type, &spec["machineImages"].clone());
     }
     json!({
@@ -336,32 +336,32 @@ pub fn child(tape: &mut Tape<'_>) -> Value {
 /// A Shoot that references one of the generated profiles.
 pub fn shoot(tape: &mut Tape<'_>) -> Value {
     let workers = list(tape, 3, |tape, at| {
-        let mut machine = json!({"type": tape.of(&MACHINES)});
+        let mut machine = json!({"type": tape.pick(&MACHINES)});
         if tape.chance(200) {
-            machine["image"] = json!({"name": tape.of(&IMAGES)});
+            machine["image"] = json!({"name": tape.pick(&IMAGES)});
             if tape.chance(200) {
-                machine["image"]["version"] = json!(tape.of(&VERSIONS));
+                machine["image"]["version"] = json!(tape.pick(&VERSIONS));
             }
         }
         if tape.chance(100) {
-            machine["architecture"] = json!(tape.of(&["amd64", "arm64"]));
+            machine["architecture"] = json!(tape.pick(&["amd64", "arm64"]));
         }
         let mut worker = json!({"name": (["one", "two", "three"][at % 3]), "minimum": 1, "maximum": 2, "machine": machine});
         if tape.chance(60) {
-            worker["volume"] = json!({"type": tape.of(&VOLUMES), "size": tape.of(&SIZES)});
+            worker["volume"] = json!({"type": tape.pick(&VOLUMES), "size": tape.pick(&SIZES)});
         }
         if tape.chance(60) {
-            worker["kubernetes"] = json!({"version": tape.of(&KUBERNETES)});
+            worker["kubernetes"] = json!({"version": tape.pick(&KUBERNETES)});
         }
         if tape.chance(40) {
-            worker["updateStrategy"] = json!(tape.of(&[
+            worker["updateStrategy"] = json!(tape.pick(&[
                 "AutoInPlaceUpdate",
                 "ManualInPlaceUpdate",
                 "AutoRollingUpdate"
             ]));
         }
         if tape.chance(40) {
-            worker["zones"] = json!(tape.some(&["a", "b", "c"]));
+            worker["zones"] = json!(tape.pick_subset(&["a", "b", "c"]));
         }
         worker
     });
@@ -372,9 +372,9 @@ pub fn shoot(tape: &mut Tape<'_>) -> Value {
     };
     let mut spec = json!({
         "cloudProfile": reference,
-        "region": tape.of(&REGIONS),
-        "kubernetes": {"version": tape.of(&KUBERNETES)},
-        "provider": {"type": tape.of(&TYPES), "workers": workers},
+        "region": tape.pick(&REGIONS),
+        "kubernetes": {"version": tape.pick(&KUBERNETES)},
+        "provider": {"type": tape.pick(&TYPES), "workers": workers},
     });
     if tape.chance(100) {
         spec["maintenance"] = json!({"autoUpdate": {
@@ -438,12 +438,12 @@ fn change_here(value: &mut Value, tape: &mut Tape<'_>) {
         }
         _ => {
             *value = match tape.below(8) {
-                0 => json!(tape.of(&KUBERNETES)),
-                1 => json!(tape.of(&VERSIONS)),
-                2 => json!(tape.of(&DATES)),
-                3 => json!(tape.of(&CLASSES)),
-                4 => json!(tape.of(&MACHINES)),
-                5 => json!(tape.of(&ODD)),
+                0 => json!(tape.pick(&KUBERNETES)),
+                1 => json!(tape.pick(&VERSIONS)),
+                2 => json!(tape.pick(&DATES)),
+                3 => json!(tape.pick(&CLASSES)),
+                4 => json!(tape.pick(&MACHINES)),
+                5 => json!(tape.pick(&ODD)),
                 6 => json!(tape.below(3)),
                 _ => match tape.below(6) {
                     0 => Value::Null,
@@ -486,7 +486,7 @@ pub fn text(objects: &[Value], tape: &mut Tape<'_>) -> String {
             out.push_str(&object.to_string());
             out.push('\n');
         } else {
-            block(object, 0, tape, &mut out);
+            write_block(object, 0, tape, &mut out);
         }
     }
     if tape.chance(12) {
@@ -504,7 +504,7 @@ fn entries<'v>(map: &'v Map<String, Value>, tape: &mut Tape<'_>) -> Vec<(&'v Str
     all
 }
 
-fn block(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut String) {
+fn write_block(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut String) {
     let blanks = " ".repeat(indentation);
     match value {
         Value::Object(map) if !map.is_empty() => {
@@ -514,7 +514,7 @@ fn block(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut Strin
                 }
                 out.push_str(&scalar(key, tape));
                 out.push(':');
-                below(value, indentation, tape, out);
+                write_value(value, indentation, tape, out);
             }
         }
         Value::Array(items) if !items.is_empty() => {
@@ -526,25 +526,25 @@ fn block(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut Strin
                 match item {
                     Value::Object(map) if !map.is_empty() && !tape.chance(50) => {
                         out.push(' ');
-                        block(item, indentation + 2, tape, out);
+                        write_block(item, indentation + 2, tape, out);
                     }
                     _ => {
                         out.push(' ');
-                        flow(item, tape, out);
-                        end(tape, out);
+                        write_flow(item, tape, out);
+                        end_line(tape, out);
                     }
                 }
             }
         }
         _ => {
-            flow(value, tape, out);
+            write_flow(value, tape, out);
             out.push('\n');
         }
     }
 }
 
 /// A value after its key and colon.
-fn below(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut String) {
+fn write_value(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut String) {
     let deeper = match value {
         Value::Object(map) if !map.is_empty() => Some(2),
         Value::Array(items) if !items.is_empty() => Some(if tape.chance(50) { 2 } else { 0 }),
@@ -552,21 +552,21 @@ fn below(value: &Value, indentation: usize, tape: &mut Tape<'_>, out: &mut Strin
     };
     match deeper.filter(|_| !tape.chance(50)) {
         Some(deeper) => {
-            end(tape, out);
-            block(value, indentation + deeper, tape, out);
+            end_line(tape, out);
+            write_block(value, indentation + deeper, tape, out);
         }
         None => {
             out.push(' ');
-            flow(value, tape, out);
-            end(tape, out);
+            write_flow(value, tape, out);
+            end_line(tape, out);
         }
     }
 }
 
 /// The end of a line, sometimes with a comment.
-fn end(tape: &mut Tape<'_>, out: &mut String) {
+fn end_line(tape: &mut Tape<'_>, out: &mut String) {
     if tape.chance(12) {
-        out.push_str(tape.of(&[
+        out.push_str(tape.pick(&[
             " # note",
             " # cpcap: ignore[all] so",
             "  # cpcap: ignore[lifecycle]",
@@ -575,7 +575,7 @@ fn end(tape: &mut Tape<'_>, out: &mut String) {
     out.push('\n');
 }
 
-fn flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
+fn write_flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
     match value {
         Value::Object(map) => {
             out.push('{');
@@ -583,7 +583,7 @@ fn flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
                 out.push_str(if at == 0 { "" } else { ", " });
                 out.push_str(&scalar(key, tape));
                 out.push_str(": ");
-                flow(value, tape, out);
+                write_flow(value, tape, out);
             }
             out.push('}');
         }
@@ -591,7 +591,7 @@ fn flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
             out.push('[');
             for (at, item) in items.iter().enumerate() {
                 out.push_str(if at == 0 { "" } else { ", " });
-                flow(item, tape, out);
+                write_flow(item, tape, out);
             }
             out.push(']');
         }

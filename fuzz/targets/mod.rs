@@ -55,7 +55,7 @@ pub const TARGETS: &[Target] = &[
     target("merging", 3_000, objects::merging),
     target("maintenance", 3_000, objects::maintenance),
     target("diff", 1_000, files::diff),
-    target("judging", 1_000, files::judging),
+    target("judging", 1_000, files::linting),
     target("fixes", 1_000, files::fixes),
     target("baselines", 1_000, files::baselines),
     target("configuration", 20_000, files::configuration),

@@ -62,7 +62,11 @@ pub fn render(parent: &ParentProfile<'_>, item: &DecodedObject<'_>) -> Value {
 
 /// Finds a difference between two values, ignoring the defaults of a child's images: the update
 /// strategy, container runtimes, and flavors that replace an empty list.
-pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String> {
+pub fn find_difference_ignoring_defaults(
+    once: &Value,
+    twice: &Value,
+    path: &str,
+) -> Option<String> {
     let below = |key: &dyn std::fmt::Display| format!("{path}/{key}");
     let image_entries = ["updateStrategy", "capabilityFlavors", "cri"];
     match (once, twice) {
@@ -73,13 +77,15 @@ pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String
                     None if image_entries.contains(&key.as_str()) => None,
                     None => Some(below(key)),
                     Some(before) if key == "capabilityFlavors" && *before == json!([]) => None,
-                    Some(before) => beside_defaults(before, value, &below(key)),
+                    Some(before) => find_difference_ignoring_defaults(before, value, &below(key)),
                 })
             })
         }
         (Value::Array(once), Value::Array(twice)) if once.len() == twice.len() => {
             let mut pairs = once.iter().zip(twice).enumerate();
-            pairs.find_map(|(at, (one, other))| beside_defaults(one, other, &below(&at)))
+            pairs.find_map(|(at, (one, other))| {
+                find_difference_ignoring_defaults(one, other, &below(&at))
+            })
         }
         _ => (once != twice).then(|| path.to_owned()),
     }
@@ -114,7 +120,7 @@ pub fn merging(bytes: &[u8]) -> Result<(), String> {
     };
     let again = |spec: &Value| with_both(&as_profile(spec), EMPTY, render).unwrap_or_default();
     let twice = again(&once);
-    let differs = beside_defaults(&once, &twice, "");
+    let differs = find_difference_ignoring_defaults(&once, &twice, "");
     ensure!(
         differs.is_none(),
         "{} differs: {once} becomes {twice}\n{parent}\n{child}",
@@ -126,7 +132,7 @@ pub fn merging(bytes: &[u8]) -> Result<(), String> {
 }
 
 /// Whether an update increases the version. A pool's version may be capped at the control plane's.
-fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
+fn is_not_downgraded(from: &str, outcome: &Outcome<'_>) -> bool {
     let Some(to) = outcome.moves() else {
         return true;
     };
@@ -171,14 +177,14 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
 
     let plan = maintenance.plan(&cluster, now);
     ensure!(
-        rises(cluster.kubernetes, &plan.kubernetes.outcome),
+        is_not_downgraded(cluster.kubernetes, &plan.kubernetes.outcome),
         "Kubernetes falls: {}",
         context()
     );
     for (pool, step) in cluster.pools.iter().zip(&plan.workers_kubernetes) {
         ensure!(
             pool.kubernetes
-                .is_none_or(|version| rises(version, &step.outcome)),
+                .is_none_or(|version| is_not_downgraded(version, &step.outcome)),
             "the Kubernetes version of {} falls: {}",
             pool.name,
             context()
@@ -187,7 +193,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     for (pool, step) in cluster.pools.iter().zip(plan.images.iter().flatten()) {
         ensure!(
             pool.image
-                .is_none_or(|image| rises(image.version, &step.outcome)),
+                .is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
             "the image of {} falls: {}",
             pool.name,
             context()

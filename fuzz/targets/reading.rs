@@ -94,15 +94,15 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
 }
 
 /// A decoded object.
-struct Seen {
+struct ObjectSummary {
     name: String,
     /// The paths of strict decoding errors.
-    refused: Vec<String>,
+    decode_errors: Vec<String>,
     /// The object as the API server would serialize it.
     stored: Map<String, Value>,
 }
 
-fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
+fn decode_objects(sources: &Sources, input: InputFile) -> Vec<ObjectSummary> {
     let files = parse_files(sources, &[input]);
     let landscape = Landscape::new(&files);
     let entry = |item: &cpcap::analysis::landscape::DecodedObject<'_>| {
@@ -121,9 +121,9 @@ fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
                 SerializationPurpose::Print,
             )
         });
-        Seen {
+        ObjectSummary {
             name: format!("{kind} {}", item.object.qualified()),
-            refused: rejected,
+            decode_errors: rejected,
             stored: stored.unwrap_or_default(),
         }
     };
@@ -134,7 +134,7 @@ fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
 pub fn has_objects(bytes: &[u8]) -> bool {
     let mut sources = Sources::default();
     let one = input(&mut sources, "x.yaml", &text(bytes, landscape));
-    !seen(&sources, one).is_empty()
+    !decode_objects(&sources, one).is_empty()
 }
 
 /// Strict decoding is independent of syntax: YAML and the JSON that kubectl sends give the same
@@ -168,7 +168,10 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         let sent = document.tree.to_json(root).to_string();
         let mut sources = Sources::default();
         let [one, other] = [own, &sent].map(|text| input(&mut sources, "x.yaml", text));
-        let (one, other) = (seen(&sources, one), seen(&sources, other));
+        let (one, other) = (
+            decode_objects(&sources, one),
+            decode_objects(&sources, other),
+        );
         ensure!(
             one.len() == other.len(),
             "{} objects, but {} as {sent}: {own:?}",
@@ -178,16 +181,16 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         for (one, other) in one.iter().zip(&other) {
             // A non-string name (`name: n`) is rejected, and is displayed as written.
             ensure!(
-                one.name == other.name || !one.refused.is_empty(),
+                one.name == other.name || !one.decode_errors.is_empty(),
                 "{}, but {} as {sent}",
                 one.name,
                 other.name
             );
             ensure!(
-                one.refused == other.refused,
+                one.decode_errors == other.decode_errors,
                 "{:#?} are the errors of {own:?}\nbut {:#?} of {sent}",
-                one.refused,
-                other.refused
+                one.decode_errors,
+                other.decode_errors
             );
             ensure!(
                 one.stored == other.stored,
@@ -198,7 +201,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
             let printed = Value::Object(one.stored.clone()).to_string();
             let mut sources = Sources::default();
             let again = input(&mut sources, "x.yaml", &printed);
-            let again = seen(&sources, again);
+            let again = decode_objects(&sources, again);
             ensure!(
                 again.iter().map(|again| &again.stored).eq([&one.stored]),
                 "{printed} is stored as {:?}",

@@ -124,14 +124,14 @@ fn values(tape: &mut Tape<'_>) -> Value {
     let byte = tape.byte();
     match byte % 12 {
         11 => Value::Null,
-        _ => (0..1 + byte / 12 % 4).map(|_| tape.of(&VALUES)).collect(),
+        _ => (0..1 + byte / 12 % 4).map(|_| tape.pick(&VALUES)).collect(),
     }
 }
 
 fn capabilities(tape: &mut Tape<'_>) -> Value {
     let mut map = Map::new();
     for _ in 0..tape.below(4) {
-        map.insert(tape.of(&KEYS).to_owned(), values(tape));
+        map.insert(tape.pick(&KEYS).to_owned(), values(tape));
     }
     Value::Object(map)
 }
@@ -147,7 +147,7 @@ fn widened(machine: &Value, tape: &mut Tape<'_>) -> Value {
         && let Some(values) = all.as_array_mut()
         && !values.is_empty()
     {
-        values.insert(tape.below(values.len() + 1), json!(tape.of(&VALUES)));
+        values.insert(tape.below(values.len() + 1), json!(tape.pick(&VALUES)));
     }
     wider
 }
@@ -157,7 +157,7 @@ fn widened(machine: &Value, tape: &mut Tape<'_>) -> Value {
 pub fn selection(bytes: &[u8]) -> Result<(), String> {
     let mut tape = Tape::new(bytes);
     let vocabulary: Value = (0..1 + tape.below(4))
-        .map(|_| json!({"name": tape.of(&NAMES), "values": values(&mut tape)}))
+        .map(|_| json!({"name": tape.pick(&NAMES), "values": values(&mut tape)}))
         .collect();
     let machine = capabilities(&mut tape);
     let count = tape.below(5);

@@ -28,7 +28,7 @@ impl<'a> Tape<'a> {
     }
 
     /// Picks one of the choices. The first should be the simplest.
-    pub fn of<T: Copy>(&mut self, choices: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())]
     }
 
@@ -38,7 +38,7 @@ impl<'a> Tape<'a> {
     }
 
     /// Picks a subset, preserving order.
-    pub fn some<T: Copy>(&mut self, all: &[T]) -> Vec<T> {
+    pub fn pick_subset<T: Copy>(&mut self, all: &[T]) -> Vec<T> {
         let bits = self.byte();
         let kept = |at: &usize| bits >> (at % 8) & 1 == 0;
         (0..all.len()).filter(kept).map(|at| all[at]).collect()

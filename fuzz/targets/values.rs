@@ -11,7 +11,7 @@ use cpcap::base::model::time::Time;
 use cpcap::base::model::version::Version;
 
 /// Tokens for versions and constraints.
-const OF_VERSIONS: [&str; 32] = [
+const VERSION_TOKENS: [&str; 32] = [
     "\n",
     "1",
     ".",
@@ -46,7 +46,7 @@ const OF_VERSIONS: [&str; 32] = [
     "X",
 ];
 /// Tokens for quantities, times and durations.
-const OF_QUANTITIES: [&str; 42] = [
+const QUANTITY_TOKENS: [&str; 42] = [
     "\n",
     "1",
     "0",
@@ -94,13 +94,13 @@ const OF_QUANTITIES: [&str; 42] = [
 /// The lines of an input.
 fn lines(bytes: &[u8], words: &[&str]) -> Vec<String> {
     let text = super::text(bytes, |tape| {
-        (0..1 + tape.below(30)).map(|_| tape.of(words)).collect()
+        (0..1 + tape.below(30)).map(|_| tape.pick(words)).collect()
     });
     text.split('\n').take(4).map(str::to_owned).collect()
 }
 
 /// Checks the ordering laws on all pairs and triples.
-fn is_order<T: std::fmt::Debug>(
+fn check_ordering<T: std::fmt::Debug>(
     all: &[T],
     compare: impl Fn(&T, &T) -> Ordering,
 ) -> Result<(), String> {
@@ -126,13 +126,13 @@ fn is_order<T: std::fmt::Debug>(
 /// Versions are ordered, printing round-trips, and a constraint agrees with its parts. The first
 /// line is the constraint.
 pub fn versions(bytes: &[u8]) -> Result<(), String> {
-    let lines = lines(bytes, &OF_VERSIONS);
+    let lines = lines(bytes, &VERSION_TOKENS);
     let versions: Vec<Version<'_>> = lines[1..]
         .iter()
         .filter_map(|line| Version::parse(line))
         .collect();
-    is_order(&versions, Version::cmp_precedence)?;
-    is_order(&lines, |a, b| compare_naturally(a, b))?;
+    check_ordering(&versions, Version::cmp_precedence)?;
+    check_ordering(&lines, |a, b| compare_naturally(a, b))?;
     for version in &versions {
         let printed = version.to_string();
         let again = Version::parse(&printed);
@@ -224,7 +224,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
 /// Quantities, times and durations are ordered, printing round-trips, and suggested corrections are
 /// valid.
 pub fn quantities(bytes: &[u8]) -> Result<(), String> {
-    let lines = lines(bytes, &OF_QUANTITIES);
+    let lines = lines(bytes, &QUANTITY_TOKENS);
     let mut quantities = Vec::new();
     let mut times = Vec::new();
     for line in &lines {
@@ -306,6 +306,6 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
             );
         }
     }
-    is_order(&quantities, Ord::cmp)?;
-    is_order(&times, Ord::cmp)
+    check_ordering(&quantities, Ord::cmp)?;
+    check_ordering(&times, Ord::cmp)
 }

@@ -25,11 +25,11 @@ type Comparison = fn(&Value) -> Result<(), String>;
 const AREAS: &[(&str, &str, Comparison)] = &[
     ("values", "values", values::agrees),
     ("versions", "versions", versions::agrees),
-    ("cloudprofile", "cloudprofile", cloudprofile),
+    ("cloudprofile", "cloudprofile", compare_cloudprofile),
     (
         "cloudprofile-update",
         "cloudprofile-update",
-        cloudprofile_update,
+        compare_cloudprofile_update,
     ),
     ("namespaced", "namespaced", namespaced::agrees),
     ("selection", "selection", selection::agrees),
@@ -49,7 +49,7 @@ const AREAS: &[(&str, &str, Comparison)] = &[
     ),
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
-    ("documents", "real", documents),
+    ("documents", "real", compare_documents),
     ("nodes", "nodes", nodes::agrees),
     ("reading", "reading", reading::agrees),
     ("apply", "apply", apply::agrees),
@@ -90,7 +90,7 @@ const PROVIDERS: &[&str] = &["local", "aws", "azure", "gcp", "openstack", "alicl
 type Area = (String, String, &'static str, Comparison);
 
 /// Whether the file belongs to a provider whose recordings are optional, and may be few.
-fn added_by_hand(file: &str) -> bool {
+fn has_optional_recordings(file: &str) -> bool {
     file.rsplit("provider-").next() != Some(file)
         && file != "provider-shoot"
         && PROVIDERS
@@ -151,27 +151,35 @@ fn deferred_findings_match_the_recorded_ones() {
         .collect();
     let core = |file: &str| vec![file.to_owned()];
     for (label, files, compare_deferred) in [
-        ("shoot", core("shoot"), shoot::behind as CompareDeferred),
+        (
+            "shoot",
+            core("shoot"),
+            shoot::compare_deferred as CompareDeferred,
+        ),
         (
             "shoot, machine type",
             core("shoot"),
-            shoot::behind_machine_type,
+            shoot::compare_deferred_on_machine_type,
         ),
-        ("namespaced", core("namespaced"), namespaced::behind),
+        (
+            "namespaced",
+            core("namespaced"),
+            namespaced::compare_deferred,
+        ),
         (
             "profile, provider",
             provider_parts.clone(),
-            provider::behind_profile,
+            provider::compare_deferred_on_profile,
         ),
         (
             "namespaced, provider",
             provider_parts.clone(),
-            provider::behind_child,
+            provider::compare_deferred_on_child,
         ),
         (
             "admission, provider",
             provider_parts,
-            provider::behind_admission,
+            provider::compare_deferred_on_admission,
         ),
     ] {
         let cases: Vec<Value> = files
@@ -232,7 +240,7 @@ fn every_recorded_case_has_a_known_area_and_a_unique_id() {
 #[ignore = "slow sweep"]
 fn recorded_answers_for_mutated_input_agree() {
     let skipped = compare_areas(mutated_areas(), |_| true);
-    if !recorded::are_elsewhere() {
+    if !recorded::is_overridden() {
         assert_eq!(skipped, 12, "the number in testdata/conformance/README.md");
     }
 }
@@ -283,11 +291,11 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
         if !is_selected(area) || area == "documents" && recorded::real_files().is_none() {
             continue;
         }
-        let is_optional = added_by_hand(&file);
+        let is_optional = has_optional_recordings(&file);
         if is_optional && !recorded::exists(&file) {
             continue;
         }
-        if recorded::are_elsewhere() && !recorded::exists(&file) {
+        if recorded::is_overridden() && !recorded::exists(&file) {
             println!("{name}: not compared, CPCAP_CONFORMANCE has no {file}.jsonl");
             continue;
         }
@@ -340,14 +348,14 @@ fn incomplete_recordings_name_the_missing_key() {
     let page = std::fs::read_to_string(page).unwrap();
     let block = page.split("```json\n").nth(1).unwrap();
     let line = block.lines().next().unwrap();
-    let case = recorded::case(line).unwrap();
-    cloudprofile(&case).unwrap();
+    let case = recorded::parse_case(line).unwrap();
+    compare_cloudprofile(&case).unwrap();
     let without = |keys: &[&str]| {
         let mut case = case.clone();
         let (last, parents) = keys.split_last().unwrap();
         let parent = parents.iter().fold(&mut case, |at, key| &mut at[*key]);
         parent.as_object_mut().unwrap().remove(*last).unwrap();
-        recorded::case(&case.to_string()).unwrap_err()
+        recorded::parse_case(&case.to_string()).unwrap_err()
     };
     let id = &case["id"];
     for (keys, missing) in [
@@ -360,18 +368,18 @@ fn incomplete_recordings_name_the_missing_key() {
         assert_eq!(without(keys), format!("{id}: {missing} is missing"));
     }
     assert_eq!(
-        recorded::case(r#"{"id": "a"#).unwrap_err(),
+        recorded::parse_case(r#"{"id": "a"#).unwrap_err(),
         "column 9: EOF while parsing a string"
     );
 }
 
-struct Texts {
+struct CaseFiles {
     sources: Sources,
-    judged: Vec<InputFile>,
+    inputs: Vec<InputFile>,
     old: Vec<InputFile>,
 }
 
-fn texts(object: &str, old: Option<&str>) -> Texts {
+fn load_case_files(object: &str, old: Option<&str>) -> CaseFiles {
     let mut sources = Sources::default();
     let validated = vec![InputFile {
         file: sources.add(Source::new("object.yaml", object)),
@@ -384,36 +392,36 @@ fn texts(object: &str, old: Option<&str>) -> Texts {
         })
         .into_iter()
         .collect();
-    Texts {
+    CaseFiles {
         sources,
-        judged: validated,
+        inputs: validated,
         old,
     }
 }
 
-fn cloudprofile(case: &Value) -> Result<(), String> {
+fn compare_cloudprofile(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
-    let texts = texts(case["input"]["object"].as_str().unwrap(), None);
+    let texts = load_case_files(case["input"]["object"].as_str().unwrap(), None);
     let outcome = lint(
         &texts.sources,
-        &texts.judged,
+        &texts.inputs,
         &[],
         &settings(case, Operation::Update),
     );
     if let Some(decode) = expect.get("decode") {
         return compare_decode(decode, &outcome.findings);
     }
-    decodes(&outcome.findings)?;
+    ensure_decoded(&outcome.findings)?;
     compare(&expect["errors"], &server_errors(&outcome.findings), false)?;
 
     let create = &expect["create"];
     let settings = settings(case, Operation::Create);
-    let outcome = lint(&texts.sources, &texts.judged, &[], &settings);
+    let outcome = lint(&texts.sources, &texts.inputs, &[], &settings);
     compare(&create["errors"], &server_errors(&outcome.findings), false)
         .map_err(|error| format!("create: {error}"))?;
-    let files = parse_files(&texts.sources, &texts.judged);
+    let files = parse_files(&texts.sources, &texts.inputs);
     let landscape = Landscape::new(&files);
-    let mut profile = the_profile(&landscape).clone();
+    let mut profile = first_profile(&landscape).clone();
     let for_create = DroppedVersions::on_create(&profile, settings.now);
     let dropped: Vec<String> = for_create
         .versions_of(&profile)
@@ -435,27 +443,27 @@ fn cloudprofile(case: &Value) -> Result<(), String> {
         effective::default(&mut profile);
         for_create.take_from(&mut profile);
         effective::canonicalise(&mut profile, false);
-        same(wanted, &canonical(&profile))?;
+        compare_canonical(wanted, &canonical_json(&profile))?;
     }
     Ok(())
 }
 
-fn cloudprofile_update(case: &Value) -> Result<(), String> {
+fn compare_cloudprofile_update(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
-    let texts = texts(
+    let texts = load_case_files(
         case["input"]["object"].as_str().unwrap(),
         case["input"]["old"].as_str(),
     );
     let outcome = lint(
         &texts.sources,
-        &texts.judged,
+        &texts.inputs,
         &texts.old,
         &settings(case, Operation::Update),
     );
     if let Some(decode) = expect.get("decode") {
         return compare_decode(decode, &outcome.findings);
     }
-    decodes(&outcome.findings)?;
+    ensure_decoded(&outcome.findings)?;
     // A running API server clears the namespace, so it cannot change either.
     let errors = expect["errors"].as_array().unwrap().iter();
     let errors = errors
@@ -464,21 +472,21 @@ fn cloudprofile_update(case: &Value) -> Result<(), String> {
         .collect();
     compare(&errors, &server_errors(&outcome.findings), true)?;
     if let Some(wanted) = expect.get("canonical") {
-        let files = parse_files(&texts.sources, &texts.judged);
+        let files = parse_files(&texts.sources, &texts.inputs);
         let landscape = Landscape::new(&files);
-        let mut profile = the_profile(&landscape).clone();
+        let mut profile = first_profile(&landscape).clone();
         let old_files = parse_files(&texts.sources, &texts.old);
         let old_landscape = Landscape::new(&old_files);
-        let old = the_profile(&old_landscape);
+        let old = first_profile(&old_landscape);
         effective::default(&mut profile);
         effective::canonicalise(&mut profile, !old.machine_capabilities.is_empty());
         effective::canonicalise(&mut profile, false);
-        same(wanted, &canonical(&profile))?;
+        compare_canonical(wanted, &canonical_json(&profile))?;
     }
     Ok(())
 }
 
-fn the_profile<'a>(landscape: &'a Landscape<'a>) -> &'a CloudProfile<'a> {
+fn first_profile<'a>(landscape: &'a Landscape<'a>) -> &'a CloudProfile<'a> {
     match &landscape.items[0].body {
         ObjectSpec::CloudProfile(profile) => profile,
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => {
@@ -487,7 +495,7 @@ fn the_profile<'a>(landscape: &'a Landscape<'a>) -> &'a CloudProfile<'a> {
     }
 }
 
-fn canonical(profile: &CloudProfile<'_>) -> Value {
+fn canonical_json(profile: &CloudProfile<'_>) -> Value {
     let map = |capabilities: &cpcap::base::model::cloudprofile::Capabilities<'_>| {
         let entry = |capability: &cpcap::base::model::cloudprofile::Capability<'_>| {
             (
@@ -538,7 +546,7 @@ fn canonical(profile: &CloudProfile<'_>) -> Value {
 }
 
 /// Null and empty lists and maps are the same to the server.
-fn same(wanted: &Value, got: &Value) -> Result<(), String> {
+fn compare_canonical(wanted: &Value, got: &Value) -> Result<(), String> {
     fn normal(value: &Value) -> Value {
         match value {
             Value::Array(items) if items.is_empty() => Value::Null,
@@ -571,7 +579,7 @@ fn is_unknown_field(finding: &Finding) -> bool {
         && cpcap::check::rules::find(finding.rule).is_some_and(|rule| rule.name.ends_with("-field"))
 }
 
-fn decodes(findings: &[Finding]) -> Result<(), String> {
+fn ensure_decoded(findings: &[Finding]) -> Result<(), String> {
     match findings.iter().find(|finding| is_decode(finding)) {
         None => Ok(()),
         Some(finding) => Err(format!(
@@ -618,7 +626,7 @@ fn compare_decode(decode: &Value, findings: &[Finding]) -> Result<(), String> {
     Ok(())
 }
 
-fn documents(case: &Value) -> Result<(), String> {
+fn compare_documents(case: &Value) -> Result<(), String> {
     let file = case["input"]["file"].as_str().unwrap();
     let path = recorded::real_files()
         .unwrap()
@@ -686,7 +694,7 @@ fn documents(case: &Value) -> Result<(), String> {
         let findings = by_document.remove(&index).unwrap_or_default();
         match wanted.get("decode") {
             Some(decode) => compare_decode(decode, &findings)?,
-            None if wanted.get("errors").is_some() => decodes(&findings)?,
+            None if wanted.get("errors").is_some() => ensure_decoded(&findings)?,
             None => {}
         }
         if let Some(errors) = wanted.get("errors") {
@@ -708,7 +716,7 @@ fn documents(case: &Value) -> Result<(), String> {
 /// The command line reports the same errors as the library.
 #[test]
 fn the_command_line_reports_the_recorded_errors() {
-    for case in recorded::part("cloudprofile").iter().step_by(5) {
+    for case in recorded::sample_cases("cloudprofile").iter().step_by(5) {
         let dir =
             crate::common::Dir::with(&[("object.yaml", case["input"]["object"].as_str().unwrap())]);
         let mut args = vec![

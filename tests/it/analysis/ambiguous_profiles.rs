@@ -2,7 +2,7 @@
 
 use cpcap::cli::Exit;
 
-use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, of_child, shorter};
+use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, shoot_on_child, shorter};
 use crate::common::{Dir, Ran};
 
 const NAMES: &str =
@@ -54,7 +54,7 @@ fn shoot_commands_report_an_ambiguous_profile() {
 
 #[test]
 fn commands_report_an_ambiguous_parent() {
-    let child_part = of_child();
+    let child_part = shoot_on_child();
     each_order(|dir| {
         dir.write("d/c.yaml", CHILD);
         dir.write("d/s.yaml", &child_part);
@@ -96,7 +96,7 @@ fn commands_report_an_ambiguous_parent() {
 
 #[test]
 fn commands_report_an_ambiguous_child() {
-    let child_part = of_child();
+    let child_part = shoot_on_child();
     let later = CHILD.replace("2027-12", "2028-01");
     for (first, last) in [(CHILD, &*later), (&*later, CHILD)] {
         let dir = Dir::with(&[
@@ -137,7 +137,7 @@ fn commands_report_an_ambiguous_child() {
 
 #[test]
 fn identical_children_with_different_parents_are_ambiguous() {
-    let child_part = of_child();
+    let child_part = shoot_on_child();
     let other = shorter();
     for (first, last, exit) in [
         (PROFILE, &*other, Exit::Failure),
@@ -237,7 +237,7 @@ fn a_rejection_by_one_candidate_is_not_reported() {
 
 #[test]
 fn a_rejection_by_one_candidate_parent_is_not_reported() {
-    let child_part = of_child();
+    let child_part = shoot_on_child();
     let child = CHILD.replace("1.32.5", "1.33.1");
     let other = PROFILE.replace("8Gi", "16Gi");
     for (first, last) in [("a", "b"), ("b", "a")] {

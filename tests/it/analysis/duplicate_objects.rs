@@ -172,7 +172,7 @@ pub fn shorter() -> String {
 }
 
 /// The Shoot, referencing the NamespacedCloudProfile.
-pub fn of_child() -> String {
+pub fn shoot_on_child() -> String {
     SHOOT.replace(
         "kind: CloudProfile, name: example",
         "kind: NamespacedCloudProfile, name: own",
@@ -343,7 +343,7 @@ fn the_last_shoot_and_child_win() {
         }
     }
     let other = CHILD.replace("large", "huge").replace("2027-12", "2028-01");
-    let child_part = of_child().replace("type: small", "type: large");
+    let child_part = shoot_on_child().replace("type: small", "type: large");
     let files = [
         ("p.yaml", PROFILE),
         ("s.yaml", &*child_part),

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::analysis::landscapes::{added, removed};
-use crate::common::diff::{PROFILE, SHOOT, of_kind, refused};
+use crate::common::diff::{PROFILE, SHOOT, find_impacts, find_rejections};
 use crate::common::{Dir, run_in};
 
 /// Two landscapes, with revisions of the `dev` profile inside and outside them.
@@ -49,7 +49,7 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         shoots
     };
     let diff = run(&["diff", old, new]);
-    let removed = of_kind(&diff, "removed");
+    let removed = find_impacts(&diff, "removed");
     let mut reported: Vec<String> = removed[0]["pools"]
         .as_array()
         .unwrap()
@@ -57,7 +57,7 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         .map(|pool| pool["shoot"].as_str().unwrap().to_owned())
         .collect();
     reported.sort();
-    let rejections = refused(&diff, "change/removed-in-use");
+    let rejections = find_rejections(&diff, "change/removed-in-use");
     let for_diff = rejections
         .first()
         .map(|finding| shoots(&finding["related"], "/place/file"))

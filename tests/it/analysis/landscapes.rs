@@ -174,7 +174,7 @@ impl Change {
 }
 
 /// The files with rejected objects, without the revision prefix.
-fn refused_in(report: &Value) -> Vec<String> {
+fn rejected_files(report: &Value) -> Vec<String> {
     let files = report["refused"]
         .as_array()
         .unwrap()
@@ -227,7 +227,7 @@ fn each_landscape_is_compared_with_itself() {
             (verdict, i32::from(verdict == "refused")),
             "{report:#}"
         );
-        assert_eq!(refused_in(&report), in_files, "{report:#}");
+        assert_eq!(rejected_files(&report), in_files, "{report:#}");
         // `lint --old` finds the same.
         let lint = change.plain.run(&[
             "lint",
@@ -300,7 +300,7 @@ fn paths_choose_what_is_compared_and_the_rest_is_context() {
     ] {
         let (verdict, _, report) = change.verdict(paths, &[]);
         assert_eq!(
-            (verdict.as_str(), refused_in(&report)),
+            (verdict.as_str(), rejected_files(&report)),
             (
                 "refused",
                 in_files.iter().map(|file| (*file).to_owned()).collect()
@@ -341,7 +341,7 @@ fn moved_files_are_matched_unless_ambiguous() {
     );
     let (verdict, _, report) = change.verdict(&[], &[]);
     assert_eq!(
-        (verdict.as_str(), refused_in(&report)),
+        (verdict.as_str(), rejected_files(&report)),
         ("refused", vec!["live/aws/profile.yaml".to_owned()]),
         "{report:#}"
     );

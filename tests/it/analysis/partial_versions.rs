@@ -85,7 +85,7 @@ fn check_removal(shoot: &str, version: &str) -> (String, bool) {
 }
 
 const ACCEPTED: (&str, bool) = ("accepted", false);
-const REFUSED: (&str, bool) = ("refused", false);
+const REJECTED: (&str, bool) = ("refused", false);
 /// Applying the old revision has moved the Shoot on. `uses` does not assume that it was applied.
 const SUPERSEDED: (&str, bool) = ("accepted", true);
 const UNKNOWN: (&str, bool) = ("notKnown", true);
@@ -94,12 +94,12 @@ const UNKNOWN: (&str, bool) = ("notKnown", true);
 fn a_kubernetes_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         ("version: 1.33.1", "1.33.0", ACCEPTED),
-        ("version: 1.32.5", "1.32.5", REFUSED),
+        ("version: 1.32.5", "1.32.5", REJECTED),
         ("version: '1.32'", "1.32.5", SUPERSEDED),
-        ("version: '1.32'", "1.32.9", REFUSED),
+        ("version: '1.32'", "1.32.9", REJECTED),
         ("version: '1.32'", "1.33.0", ACCEPTED),
         ("version: '1'", "1.32.9", SUPERSEDED),
-        ("version: '1'", "1.34.1", REFUSED),
+        ("version: '1'", "1.34.1", REJECTED),
         ("version: ''", "1.32.9", UNKNOWN),
         ("", "1.32.9", UNKNOWN),
         ("", "1.33.0", UNKNOWN),
@@ -156,9 +156,9 @@ fn a_shoot_may_be_newer_than_its_prefix_resolves_to() {
 fn an_image_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         (", version: 2.0.1", "1.4.0", ACCEPTED),
-        (", version: 1.4.0", "1.4.0", REFUSED),
+        (", version: 1.4.0", "1.4.0", REJECTED),
         (", version: '1'", "1.4.0", SUPERSEDED),
-        (", version: '1'", "1.5.0", REFUSED),
+        (", version: '1'", "1.5.0", REJECTED),
         (", version: '1'", "2.0.1", ACCEPTED),
         (", version: v1", "1.4.0", SUPERSEDED),
         (", version: 1.9.9.9", "1.4.0", SUPERSEDED),
@@ -166,7 +166,7 @@ fn an_image_prefix_may_be_any_matching_version() {
         ("", "2.0.1", UNKNOWN),
         // The profile defines this exact version, so it is not a prefix.
         (", version: '12.0'", "12.0.1", ACCEPTED),
-        (", version: '12.0'", "\"12.0\"", REFUSED),
+        (", version: '12.0'", "\"12.0\"", REJECTED),
     ] {
         let (verdict, may) = check_removal(&shoot("version: 1.33.1", written), version);
         assert_eq!((&*verdict, may), expected, "{written}: {version}");

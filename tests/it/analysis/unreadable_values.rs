@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::sync::Mutex;
 
-use crate::common::{Dir, parsed, recorded};
+use crate::common::{Dir, parse_args, recorded};
 use cpcap::base::yaml;
 use cpcap::base::yaml::{NodeId, NodeValue, Tree};
 use cpcap::cli::Cli;
@@ -262,7 +262,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
     let dir = Dir::with(&files);
     let mut args: Vec<&str> = example.args.iter().map(String::as_str).collect();
     args.extend(["--format", "json"]);
-    let cli = parsed(&args);
+    let cli = parse_args(&args);
     let base = lint(&dir, &cli);
     let (mut made, mut new) = (0, Vec::new());
     let mut position = number;

@@ -44,7 +44,7 @@ fn documents(text: &str) -> Vec<Value> {
 }
 
 fn cases() -> Vec<Value> {
-    crate::common::recorded::part("namespaced")
+    crate::common::recorded::sample_cases("namespaced")
 }
 
 #[test]

@@ -185,7 +185,7 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
 fn recorded_texts() -> Vec<(String, String)> {
     let mut found = Vec::new();
     for name in recorded::names() {
-        for case in recorded::part(&name) {
+        for case in recorded::sample_cases(&name) {
             let texts = ["object", "old", "profile", "parent", "namespaced"]
                 .iter()
                 .filter_map(|name| case["input"][name].as_str());

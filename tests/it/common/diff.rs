@@ -129,7 +129,7 @@ pub fn json(old: &str, new: &str, with: &[(&str, &str)]) -> Value {
 }
 
 /// The impacts of a kind, over all objects.
-pub fn of_kind<'r>(report: &'r Value, kind: &str) -> Vec<&'r Value> {
+pub fn find_impacts<'r>(report: &'r Value, kind: &str) -> Vec<&'r Value> {
     let objects = report["objects"].as_array().unwrap().iter();
     objects
         .flat_map(|object| object["impacts"].as_array().unwrap())
@@ -137,7 +137,7 @@ pub fn of_kind<'r>(report: &'r Value, kind: &str) -> Vec<&'r Value> {
         .collect()
 }
 
-pub fn refused<'r>(report: &'r Value, rule: &str) -> Vec<&'r Value> {
+pub fn find_rejections<'r>(report: &'r Value, rule: &str) -> Vec<&'r Value> {
     report["refused"]
         .as_array()
         .unwrap()

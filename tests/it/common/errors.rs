@@ -44,7 +44,7 @@ fn is_cleared_namespace(error: &Value) -> bool {
 pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<(), String> {
     let normalise = |field: &str| {
         if any_index {
-            star(field)
+            mask_architecture_index(field)
         } else {
             field.to_owned()
         }
@@ -66,7 +66,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
                 finding.error_type.unwrap().as_str() == error["type"]
                     && normalise(&finding.field.to_string())
                         == normalise(error["field"].as_str().unwrap())
-                    && names(
+                    && contains_word(
                         &format!(
                             "{} {}",
                             finding.message,
@@ -117,7 +117,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
 }
 
 /// Whether `text` contains `value` as a whole word: `1.33.10` does not match `1.33.1`.
-fn names(text: &str, value: &str) -> bool {
+fn contains_word(text: &str, value: &str) -> bool {
     let part = |letter: char| letter.is_alphanumeric() || "-_".contains(letter);
     text.match_indices(value).any(|(at, _)| {
         let (before, after) = (&text[..at], &text[at + value.len()..]);
@@ -125,7 +125,7 @@ fn names(text: &str, value: &str) -> bool {
     })
 }
 
-pub fn star(field: &str) -> String {
+pub fn mask_architecture_index(field: &str) -> String {
     match field.split_once("architectures[") {
         Some((before, after)) => format!(
             "{before}architectures[*]{}",

@@ -31,7 +31,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let matcher = Matcher::new(&profile);
     let cluster = Cluster::new(&shoot);
     let plan = Maintenance::new(&matcher).plan(&cluster, settings(case, Operation::Update).now);
-    let got = answer(&cluster, &plan);
+    let got = plan_to_json(&cluster, &plan);
     if got == case["expect"] {
         Ok(())
     } else {
@@ -42,7 +42,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     }
 }
 
-fn answer(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
+fn plan_to_json(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
     let mut answer = Map::new();
     let mut images = Map::new();
     match &plan.images {
@@ -52,7 +52,7 @@ fn answer(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
                 let Some(cause) = step.outcome.cause() else {
                     continue;
                 };
-                let mut touched = json!({"ok": !step.outcome.fails(), "cause": word(cause)});
+                let mut touched = json!({"ok": !step.outcome.fails(), "cause": cause_name(cause)});
                 if let Some(to) = step.outcome.moves() {
                     touched["from"] = json!(pool.image.unwrap().version);
                     touched["to"] = json!(to.to);
@@ -80,7 +80,7 @@ fn answer(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
 fn kubernetes(from: &str, outcome: &Outcome<'_>) -> Value {
     let mut answer = json!({"to": outcome.moves().map_or(from, |to| to.to)});
     if let Some(cause) = outcome.cause() {
-        answer["cause"] = json!(word(cause));
+        answer["cause"] = json!(cause_name(cause));
     }
     if outcome.fails() {
         answer["error"] = json!(true);
@@ -88,7 +88,7 @@ fn kubernetes(from: &str, outcome: &Outcome<'_>) -> Value {
     answer
 }
 
-fn word(cause: &UpdateCause<'_>) -> &'static str {
+fn cause_name(cause: &UpdateCause<'_>) -> &'static str {
     match cause {
         UpdateCause::Missing(_) => "missing",
         UpdateCause::Expired => "expired",

@@ -151,8 +151,8 @@ impl Dir {
 }
 
 /// Parses a command line once for repeated runs.
-pub fn parsed(args: &[&str]) -> cpcap::cli::Cli {
-    clap::Parser::try_parse_from(words(args)).unwrap()
+pub fn parse_args(args: &[&str]) -> cpcap::cli::Cli {
+    clap::Parser::try_parse_from(with_program_name(args)).unwrap()
 }
 
 /// Runs a command line in a directory, with the clock at a fixed time and no terminal.
@@ -173,14 +173,14 @@ pub fn run_at(
             .find(|(key, _)| *key == name)
             .map(|(_, value)| (*value).to_owned())
     };
-    let args = words(args).map(Into::into);
+    let args = with_program_name(args).map(Into::into);
     ran(cwd, stdin.as_bytes(), &lookup, width, |io| {
         cpcap::cli::run(args, io)
     })
 }
 
 /// Prepends the program name to the arguments.
-fn words<'a>(args: &'a [&str]) -> impl Iterator<Item = &'a str> {
+fn with_program_name<'a>(args: &'a [&str]) -> impl Iterator<Item = &'a str> {
     std::iter::once("cpcap").chain(args.iter().copied())
 }
 
@@ -221,7 +221,7 @@ pub fn run_to(
 ) -> (cpcap::cli::Exit, String) {
     let mut stderr = Vec::new();
     let exit = cpcap::cli::run(
-        words(args).map(Into::into),
+        with_program_name(args).map(Into::into),
         &mut cpcap::cli::Io {
             stdin: &mut std::io::empty(),
             stdout,

@@ -19,7 +19,7 @@ use cpcap::gardener::merge;
 use cpcap::gardener::merge::RawObject;
 use serde_json::Value;
 
-use super::errors::{compare, server_errors, settings, star};
+use super::errors::{compare, mask_architecture_index, server_errors, settings};
 
 pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
@@ -74,14 +74,14 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         child: as_namespaced(item).unwrap(),
     });
     let view = NamespacedView::new(item, child, child.spec.clone(), stored, &settings);
-    admission(
+    compare_admission(
         &expect["admission"],
         validated.stage,
         &validated.admission,
         &view,
     )?;
     match expect.get("merged") {
-        Some(wanted) => merged(
+        Some(wanted) => compare_merged(
             wanted,
             &ParentProfile::new(&context.items[0]).unwrap(),
             &view,
@@ -92,7 +92,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
 
 /// Adds a Kubernetes version that the parent lacks to a recorded object. The recorded errors for
 /// images and the merged result must still be reported.
-pub fn behind(case: &Value) -> Option<Result<(), String>> {
+pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
     let wanted = &case["expect"]["admission"];
     let stage = wanted["stage"]
         .as_str()
@@ -150,7 +150,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         .filter_map(|finding| {
             Some((
                 finding.error_type?.as_str().to_owned(),
-                star(&finding.field.to_string()),
+                mask_architecture_index(&finding.field.to_string()),
             ))
         })
         .collect();
@@ -160,7 +160,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         .map(|error| {
             (
                 error["type"].as_str().unwrap().to_owned(),
-                star(error["field"].as_str().unwrap()),
+                mask_architecture_index(error["field"].as_str().unwrap()),
             )
         })
         .collect();
@@ -227,7 +227,7 @@ fn parent_errors(
     found
 }
 
-fn admission(
+fn compare_admission(
     wanted: &Value,
     stage: Option<ChildAdmissionStep>,
     findings: &[Finding],
@@ -284,7 +284,7 @@ fn admission(
     }
 }
 
-fn merged(
+fn compare_merged(
     wanted: &Value,
     parent: &ParentProfile<'_>,
     view: &NamespacedView<'_>,
@@ -317,17 +317,19 @@ fn merged(
     if *wanted == got {
         Ok(())
     } else {
-        Err(format!("merged: {}", difference("", wanted, &got)))
+        Err(format!("merged: {}", describe_difference("", wanted, &got)))
     }
 }
 
-fn difference(path: &str, wanted: &Value, got: &Value) -> String {
+fn describe_difference(path: &str, wanted: &Value, got: &Value) -> String {
     match (wanted, got) {
         (Value::Object(a), Value::Object(b)) => {
             for (key, value) in a {
                 match b.get(key) {
                     Some(other) if value == other => {}
-                    Some(other) => return difference(&format!("{path}.{key}"), value, other),
+                    Some(other) => {
+                        return describe_difference(&format!("{path}.{key}"), value, other);
+                    }
                     None => return format!("{path}.{key} is missing: {value}"),
                 }
             }
@@ -340,7 +342,7 @@ fn difference(path: &str, wanted: &Value, got: &Value) -> String {
                 .zip(b)
                 .position(|(a, b)| a != b)
                 .unwrap_or_default();
-            difference(&format!("{path}[{at}]"), &a[at], &b[at])
+            describe_difference(&format!("{path}[{at}]"), &a[at], &b[at])
         }
         _ => format!("{path}: expected {wanted}, got {got}"),
     }

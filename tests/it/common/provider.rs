@@ -73,17 +73,17 @@ pub fn cloudprofile(case: &Value) -> Result<(), String> {
         let part = part(item, provider);
         let mut profile = written.clone();
         if let Err(cause) = provider.mutate(&mut profile, part.as_ref()) {
-            return refused(expect, "mutator", &cause);
+            return compare_rejection(expect, "mutator", &cause);
         }
-        same_images(expect, written, &profile)?;
-        judge(provider, &profile, part.as_ref(), expect)
+        compare_images(expect, written, &profile)?;
+        compare_validation(provider, &profile, part.as_ref(), expect)
     })
 }
 
 /// The validating webhook alone.
 pub fn validator(case: &Value) -> Result<(), String> {
     on_profile(case, |provider, item, written| {
-        judge(
+        compare_validation(
             provider,
             written,
             part(item, provider).as_ref(),
@@ -148,11 +148,11 @@ pub fn lint(case: &Value, object: Option<&str>, settings: &Settings) -> LintOutc
 
 fn on_child(case: &Value, mutator: bool) -> Result<(), String> {
     with_child(case, &ProviderRules::Off, |item, child, parent| {
-        judge_child(case, mutator, item, child, parent)
+        compare_child(case, mutator, item, child, parent)
     })
 }
 
-fn judge_child(
+fn compare_child(
     case: &Value,
     mutator: bool,
     item: &DecodedObject<'_>,
@@ -172,14 +172,14 @@ fn judge_child(
             .mutate_child(&mut profile, &parent.vocabulary, part.as_ref())
             .is_ok()
     {
-        same_images(expect, &child.spec, &profile)?;
+        compare_images(expect, &child.spec, &profile)?;
     }
     cpcap::gardener::merge::apply_defaults(&mut profile);
     cpcap::gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
     let validated =
         provider.validate_child(&profile, &parent.profile, &parent.vocabulary, part.as_ref());
     match validated {
-        Err(cause) => return refused(expect, "validator", &cause),
+        Err(cause) => return compare_rejection(expect, "validator", &cause),
         Ok(_) if !refers_to_parent => {
             let got = json!({"by": "validator", "why": "parent"});
             return if expect["refused"] == got {
@@ -188,7 +188,7 @@ fn judge_child(
                 Err(format!("expected {expect}, got the rejection {got}"))
             };
         }
-        Ok(faults) => same_errors(expect, &faults)?,
+        Ok(faults) => compare_errors(expect, &faults)?,
     }
     let Some(wanted) = expect.get("merged") else {
         return Ok(());
@@ -251,7 +251,7 @@ pub fn image(case: &Value) -> Result<(), String> {
                 .and_then(|part| part.undecodable(Webhook::Controller))
             {
                 Some(_) => json!({"error": "decode"}),
-                None => answer(&catalog.find(
+                None => artifact_to_json(&catalog.find(
                     text("image"),
                     text("version"),
                     text("region"),
@@ -267,7 +267,7 @@ pub fn image(case: &Value) -> Result<(), String> {
     })
 }
 
-fn answer(found: &Result<Artifact<'_>, NoArtifact>) -> Value {
+fn artifact_to_json(found: &Result<Artifact<'_>, NoArtifact>) -> Value {
     let artifact = match found {
         Ok(artifact) => artifact,
         Err(cause) => {
@@ -346,7 +346,7 @@ fn part<'t>(
     ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider)
 }
 
-fn judge(
+fn compare_validation(
     provider: &Provider,
     profile: &CloudProfile<'_>,
     part: Option<&ProviderConfigSection<'_>>,
@@ -356,12 +356,12 @@ fn judge(
     effective::default(&mut profile);
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     match provider.validate(&profile, &vocabulary, part) {
-        Ok(faults) => same_errors(expect, &faults),
-        Err(cause) => refused(expect, "validator", &cause),
+        Ok(faults) => compare_errors(expect, &faults),
+        Err(cause) => compare_rejection(expect, "validator", &cause),
     }
 }
 
-fn refused(expect: &Value, by: &str, cause: &Undecodable) -> Result<(), String> {
+fn compare_rejection(expect: &Value, by: &str, cause: &Undecodable) -> Result<(), String> {
     let got = match cause {
         Undecodable::Kind => json!({"by": by, "why": "kind"}),
         Undecodable::Value => json!({"by": by, "why": "value"}),
@@ -380,7 +380,7 @@ fn refused(expect: &Value, by: &str, cause: &Undecodable) -> Result<(), String> 
     }
 }
 
-fn same_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String> {
+fn compare_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String> {
     let Some(wanted) = expect.get("errors").and_then(Value::as_array) else {
         return Err(format!(
             "expected {expect}, got {:?}",
@@ -411,7 +411,7 @@ fn same_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String
 
 /// Compares the complete image list after mutation. If the webhook changed nothing, expects the
 /// images from the manifest.
-fn same_images(
+fn compare_images(
     expect: &Value,
     written: &CloudProfile<'_>,
     got: &CloudProfile<'_>,
@@ -486,26 +486,31 @@ fn images(profile: &CloudProfile<'_>) -> Value {
 
 /// Injects a core validation error into a recorded CloudProfile. The extension's errors must be
 /// marked as following it, unless the mutating webhook rejects the object first.
-pub fn behind_profile(case: &Value) -> Option<Result<(), String>> {
-    behind(case, "provider-cloudprofile", "/spec/bastion", json!({}))
+pub fn compare_deferred_on_profile(case: &Value) -> Option<Result<(), String>> {
+    compare_deferred(case, "provider-cloudprofile", "/spec/bastion", json!({}))
 }
 
 /// Like [`compare_deferred_on_profile`], for a NamespacedCloudProfile that fails static validation.
-pub fn behind_child(case: &Value) -> Option<Result<(), String>> {
+pub fn compare_deferred_on_child(case: &Value) -> Option<Result<(), String>> {
     let limits = json!({"maxNodesTotal": -1});
-    behind(case, "provider-namespaced", "/spec/limits", limits)
+    compare_deferred(case, "provider-namespaced", "/spec/limits", limits)
 }
 
 /// Like [`compare_deferred_on_child`], but the object fails admission against its parent.
-pub fn behind_admission(case: &Value) -> Option<Result<(), String>> {
+pub fn compare_deferred_on_admission(case: &Value) -> Option<Result<(), String>> {
     let unknown = json!({"versions": [
         {"version": "0.0.1", "expirationDate": "2099-01-01T00:00:00Z"},
     ]});
-    behind(case, "provider-namespaced", "/spec/kubernetes", unknown)
+    compare_deferred(case, "provider-namespaced", "/spec/kubernetes", unknown)
 }
 
 /// Injects the invalid value `fault` at `at`, a field that no recorded object sets.
-fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(), String>> {
+fn compare_deferred(
+    case: &Value,
+    area: &str,
+    at: &str,
+    fault: Value,
+) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     let wanted: Option<BTreeSet<(String, String)>> = expect["errors"].as_array().map(|errors| {
         let text = |error: &Value, key: &str| error[key].as_str().unwrap().to_owned();

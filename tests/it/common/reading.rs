@@ -23,20 +23,20 @@ pub fn agrees(case: &Value) -> Result<(), String> {
                 .and_then(|json| serde_json::from_str(json).ok())
         })
         .collect();
-    let actual = sent(text);
-    if same(&actual, &expected) {
+    let actual = read_like_kubectl(text);
+    if are_documents_equal(&actual, &expected) {
         Ok(())
     } else {
         Err(format!(
             "cpcap: {}\nkubectl: {}",
-            show(&actual),
-            show(&expected)
+            format_documents(&actual),
+            format_documents(&expected)
         ))
     }
 }
 
 /// The objects that kubectl would send. The first unreadable document ends the list with `None`.
-fn sent(text: &str) -> Vec<Option<Value>> {
+fn read_like_kubectl(text: &str) -> Vec<Option<Value>> {
     let mut sent = Vec::new();
     for document in yaml::read(text) {
         if !document.readable() {
@@ -54,16 +54,16 @@ fn sent(text: &str) -> Vec<Option<Value>> {
     sent
 }
 
-fn same(actual: &[Option<Value>], expected: &[Option<Value>]) -> bool {
+fn are_documents_equal(actual: &[Option<Value>], expected: &[Option<Value>]) -> bool {
     actual.len() == expected.len()
         && actual.iter().zip(expected).all(|pair| match pair {
-            (Some(actual), Some(expected)) => equal(actual, expected),
+            (Some(actual), Some(expected)) => are_values_equal(actual, expected),
             (actual, expected) => actual.is_none() && expected.is_none(),
         })
 }
 
 /// Equal JSON; integers exactly, other numbers by value.
-fn equal(left: &Value, right: &Value) -> bool {
+fn are_values_equal(left: &Value, right: &Value) -> bool {
     match (left, right) {
         (Value::Number(left), Value::Number(right)) => {
             let (left, right) = (left.to_string(), right.to_string());
@@ -78,19 +78,21 @@ fn equal(left: &Value, right: &Value) -> bool {
                 && left
                     .iter()
                     .zip(right)
-                    .all(|(left, right)| equal(left, right))
+                    .all(|(left, right)| are_values_equal(left, right))
         }
         (Value::Object(left), Value::Object(right)) => {
             left.len() == right.len()
-                && left
-                    .iter()
-                    .all(|(key, left)| right.get(key).is_some_and(|right| equal(left, right)))
+                && left.iter().all(|(key, left)| {
+                    right
+                        .get(key)
+                        .is_some_and(|right| are_values_equal(left, right))
+                })
         }
         _ => left == right,
     }
 }
 
-fn show(documents: &[Option<Value>]) -> String {
+fn format_documents(documents: &[Option<Value>]) -> String {
     let shown: Vec<String> = documents
         .iter()
         .map(|document| {

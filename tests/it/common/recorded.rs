@@ -21,7 +21,7 @@ pub fn directory() -> PathBuf {
 }
 
 /// Whether `CPCAP_CONFORMANCE` overrides the checked-in recordings.
-pub fn are_elsewhere() -> bool {
+pub fn is_overridden() -> bool {
     std::env::var_os("CPCAP_CONFORMANCE").is_some()
 }
 
@@ -81,14 +81,14 @@ pub fn cases(name: &str) -> Vec<Value> {
     let mut cases = Vec::new();
     for (file, text) in &texts {
         for (line, number) in text.lines().zip(1..) {
-            cases.push(case(line).unwrap_or_else(|error| panic!("{file}:{number}: {error}")));
+            cases.push(parse_case(line).unwrap_or_else(|error| panic!("{file}:{number}: {error}")));
         }
     }
     cases
 }
 
 /// Parses one line of a recording.
-pub fn case(line: &str) -> Result<Value, String> {
+pub fn parse_case(line: &str) -> Result<Value, String> {
     let case: Value = serde_json::from_str(line).map_err(|error| {
         let message = error.to_string();
         let reason = message.split(" at line ").next().unwrap_or_default();
@@ -100,7 +100,7 @@ pub fn case(line: &str) -> Result<Value, String> {
         .into_iter()
         .chain(gates)
         .chain(required_keys(&case).iter().copied())
-        .find_map(|key| missing(&case, key));
+        .find_map(|key| find_missing_prefix(&case, key));
     match missing_key {
         Some(key) => Err(format!("{}: {key} is missing", case["id"])),
         None => Ok(case),
@@ -109,7 +109,7 @@ pub fn case(line: &str) -> Result<Value, String> {
 
 /// The shortest prefix of `path` that the case lacks, such as `expect.create` for
 /// `expect.create.errors`.
-fn missing(case: &Value, path: &str) -> Option<String> {
+fn find_missing_prefix(case: &Value, path: &str) -> Option<String> {
     let mut at = case;
     for (end, _) in path.match_indices('.').chain([(path.len(), "")]) {
         let key = path[..end].rsplit('.').next()?;
@@ -124,7 +124,7 @@ fn missing(case: &Value, path: &str) -> Option<String> {
 /// The keys that a case needs in addition to the common ones. A rejected input has fewer results.
 #[allow(clippy::match_same_arms, reason = "one arm per area")]
 fn required_keys(case: &Value) -> &'static [&'static str] {
-    let has = |path: &str| missing(case, path).is_none();
+    let has = |path: &str| find_missing_prefix(case, path).is_none();
     match case["area"].as_str().unwrap_or_default() {
         "apply" => &[
             "input.mode",
@@ -241,7 +241,7 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
 }
 
 /// Every case of a recording, or every eighth in a debug build.
-pub fn part(name: &str) -> Vec<Value> {
+pub fn sample_cases(name: &str) -> Vec<Value> {
     cases(name).into_iter().step_by(step(8)).collect()
 }
 

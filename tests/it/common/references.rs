@@ -59,7 +59,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     };
     let mut got: Vec<String> = found
         .iter()
-        .filter_map(|rejection| Some(answer(rejection)?.to_string()))
+        .filter_map(|rejection| Some(conflict_to_json(rejection)?.to_string()))
         .collect();
     let mut wanted: Vec<String> = case["expect"]["refusals"]
         .as_array()
@@ -84,7 +84,7 @@ fn spec<'a>(item: &'a DecodedObject<'a>) -> &'a CloudProfile<'a> {
     }
 }
 
-fn answer(rejection: &UsageConflict<'_>) -> Option<Value> {
+fn conflict_to_json(rejection: &UsageConflict<'_>) -> Option<Value> {
     let meta = &rejection.user.object.meta;
     let name = format!("{}/{}", *meta.namespace, *meta.name);
     let kind = rejection.user.object.kind.as_str();

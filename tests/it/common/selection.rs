@@ -12,7 +12,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         &input["machineCapabilities"],
         &input["machineType"],
         &input["capabilityFlavors"],
-        answer,
+        selection_to_json,
     );
     let mut expect = case["expect"].clone();
     normalise(&mut expect);
@@ -23,7 +23,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     }
 }
 
-fn answer(profile: &CloudProfile<'_>) -> Value {
+fn selection_to_json(profile: &CloudProfile<'_>) -> Value {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     let layout = BitLayout::new(&vocabulary);
     let machine = &profile.machine_types[0].capabilities;

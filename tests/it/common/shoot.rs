@@ -107,7 +107,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
     let findings =
         lint_with_context(&sources, &object, &profile_inputs, &old_inputs, &settings).findings;
-    said(expect, &findings)?;
+    compare_findings(expect, &findings)?;
     let item = &landscape.items[0];
     let shoot = item.shoot().expect("a Shoot");
     let namespace = *item.object.meta.namespace;
@@ -136,13 +136,13 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let validated = admit_shoot(&shoot, request);
 
     if let (Some(old), Some(admitted)) = (&validated.old, expect.get("oldAdmitted")) {
-        same("oldAdmitted", admitted, &json!(old.admitted))?;
-        same(
+        compare_value("oldAdmitted", admitted, &json!(old.admitted))?;
+        compare_value(
             "oldKubernetes",
             &expect["oldKubernetes"],
             &json!(*old.shoot.kubernetes_version),
         )?;
-        same("oldWorkers", &expect["oldWorkers"], &workers(&old.shoot))?;
+        compare_value("oldWorkers", &expect["oldWorkers"], &workers(&old.shoot))?;
     }
     let rejected = validated.mutation.iter().any(|fault| fault.error.is_none());
     match &expect["mutation"] {
@@ -162,12 +162,12 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         }
         wanted => return compare("mutation", &wanted["errors"], &validated.mutation),
     }
-    same(
+    compare_value(
         "kubernetes",
         &expect["kubernetes"],
         &json!(*validated.shoot.kubernetes_version),
     )?;
-    same("workers", &expect["workers"], &workers(&validated.shoot))?;
+    compare_value("workers", &expect["workers"], &workers(&validated.shoot))?;
     let is_recorded_error = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
     let statics: Vec<ShootError<'_>> = validated
         .statics
@@ -194,7 +194,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
 
 /// Adds a pool with an unknown image to a recorded Shoot. The recorded errors must still be
 /// reported after the mutator's error.
-pub fn behind(case: &Value) -> Option<Result<(), String>> {
+pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     let text = case["input"]["object"].as_str()?;
     let lines: Vec<&str> = text.lines().collect();
@@ -300,7 +300,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
 
 /// Gives the first pool of a recorded Shoot an unknown machine type. The recorded image errors must
 /// still be reported.
-pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
+pub fn compare_deferred_on_machine_type(case: &Value) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     if !expect["mutation"].is_null() || case["input"]["old"].is_string() {
         return None;
@@ -377,7 +377,7 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
 
 /// Checks that the findings match the API server's errors exactly, including supported values and
 /// causes.
-fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
+fn compare_findings(expect: &Value, findings: &[Finding]) -> Result<(), String> {
     let none = Vec::new();
     let errors = |name: &str| expect[name].as_array().unwrap_or(&none).clone();
     // A static validation error prevents admission, so admission findings are marked as coming
@@ -444,7 +444,7 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
     Ok(())
 }
 
-fn same(label: &str, wanted: &Value, got: &Value) -> Result<(), String> {
+fn compare_value(label: &str, wanted: &Value, got: &Value) -> Result<(), String> {
     if wanted == got {
         Ok(())
     } else {

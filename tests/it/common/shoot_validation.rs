@@ -42,7 +42,7 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
         command += &format!(" --feature-gate={name}={enabled}");
     }
     let ran = COMMANDS.with_borrow_mut(|commands| {
-        let parse = |command: &String| super::parsed(&command.split(' ').collect::<Vec<_>>());
+        let parse = |command: &String| super::parse_args(&command.split(' ').collect::<Vec<_>>());
         dir.run_parsed(commands.entry(command).or_insert_with_key(parse))
     });
     let report: Value = serde_json::from_str(&ran.stdout).map_err(|_| ran.stderr.clone())?;

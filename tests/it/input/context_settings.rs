@@ -44,7 +44,7 @@ const EXCLUDE: &[&[&str]] = &[
     &["diff", "old", "new"],
 ];
 
-fn said(ran: &Ran) -> (u8, &str, &str) {
+fn exit_and_output(ran: &Ran) -> (u8, &str, &str) {
     (ran.exit.code(), &ran.stdout, &ran.stderr)
 }
 
@@ -72,10 +72,22 @@ fn configured_context_applies_to_every_command() {
                 "../projects",
             ]);
             let without = run(&["--no-config"]);
-            assert_eq!(said(&by_file), said(&by_flags), "{args:?} {format}");
-            assert_ne!(said(&by_file), said(&without), "{args:?} {format}");
+            assert_eq!(
+                exit_and_output(&by_file),
+                exit_and_output(&by_flags),
+                "{args:?} {format}"
+            );
+            assert_ne!(
+                exit_and_output(&by_file),
+                exit_and_output(&without),
+                "{args:?} {format}"
+            );
             let elsewhere = run(&["--config", "../.cpcap.yaml"]);
-            assert_eq!(said(&by_file), said(&elsewhere), "{args:?} {format}");
+            assert_eq!(
+                exit_and_output(&by_file),
+                exit_and_output(&elsewhere),
+                "{args:?} {format}"
+            );
         }
     }
 }
@@ -102,8 +114,16 @@ fn every_command_honours_exclude() {
             let run = |more: &[&str]| dir.run(&[args, &["--format", &format][..], more].concat());
             let speaks = |ran: &Ran| ran.stdout.contains("broken") || ran.stderr.contains("broken");
             let (by_file, without) = (run(&[]), run(&["--no-config"]));
-            assert!(!speaks(&by_file), "{args:?} {format}: {:?}", said(&by_file));
-            assert!(speaks(&without), "{args:?} {format}: {:?}", said(&without));
+            assert!(
+                !speaks(&by_file),
+                "{args:?} {format}: {:?}",
+                exit_and_output(&by_file)
+            );
+            assert!(
+                speaks(&without),
+                "{args:?} {format}: {:?}",
+                exit_and_output(&without)
+            );
         }
     }
     // A named file is still read.
@@ -164,8 +184,16 @@ fn server_settings_apply_to_commands_other_than_lint() {
     ] {
         let run = |more: &[&str]| dir.run(&[args, more].concat());
         let (by_file, by_flags) = (run(&[]), run(&["--no-config", "--provider-rules", "off"]));
-        assert_eq!(said(&by_file), said(&by_flags), "{args:?}");
-        assert_ne!(said(&by_file), said(&run(&["--no-config"])), "{args:?}");
+        assert_eq!(
+            exit_and_output(&by_file),
+            exit_and_output(&by_flags),
+            "{args:?}"
+        );
+        assert_ne!(
+            exit_and_output(&by_file),
+            exit_and_output(&run(&["--no-config"])),
+            "{args:?}"
+        );
     }
 }
 

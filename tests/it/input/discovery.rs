@@ -13,7 +13,7 @@ fn json(text: &str) -> Value {
 }
 
 /// A directory with the files of `testdata/strangers`, and some more.
-fn strangers(more: &[(&str, &str)]) -> Dir {
+fn mixed_directory(more: &[(&str, &str)]) -> Dir {
     let dir = Dir::with(more);
     copy(
         &crate::common::root().join("testdata/strangers"),
@@ -52,7 +52,7 @@ fn found(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
 
 #[test]
 fn unrelated_files_are_skipped_and_counted() {
-    let dir = strangers(&[("valid.yaml", VALID)]);
+    let dir = mixed_directory(&[("valid.yaml", VALID)]);
     for paths in [
         &["."][..],
         &["charts", "spiff", "web", "valid.yaml"],
@@ -87,7 +87,7 @@ fn unrelated_files_are_skipped_and_counted() {
 
 #[test]
 fn named_files_are_reported_in_full() {
-    let dir = strangers(&[]);
+    let dir = mixed_directory(&[]);
     for (path, rule) in [
         (
             "charts/controller/templates/deployment.yaml",
@@ -137,7 +137,7 @@ fn possible_gardener_manifests_are_not_skipped() {
 
 #[test]
 fn all_commands_skip_unrelated_files() {
-    let dir = strangers(&[("valid.yaml", VALID)]);
+    let dir = mixed_directory(&[("valid.yaml", VALID)]);
     for args in [
         &["uses", "."][..],
         &["table", "."],
@@ -162,7 +162,7 @@ fn all_commands_skip_unrelated_files() {
 
 #[test]
 fn kustomize_patches_get_only_schema_checks() {
-    let dir = strangers(&[]);
+    let dir = mixed_directory(&[]);
     let note = |file: &str| (file.to_owned(), "schema/kustomize-patch".to_owned());
     assert_eq!(
         found(&dir, &["overlay"]),

@@ -16,7 +16,7 @@ fn rules_of(text: &[u8]) -> Vec<String> {
 }
 
 #[track_caller]
-fn says(text: impl AsRef<[u8]>, rule: &str) {
+fn assert_reports(text: impl AsRef<[u8]>, rule: &str) {
     let rules = rules_of(text.as_ref());
     assert!(
         rules.iter().any(|found| found == rule),
@@ -26,24 +26,24 @@ fn says(text: impl AsRef<[u8]>, rule: &str) {
 
 /// Asserts that exactly these rules are reported.
 #[track_caller]
-fn says_only(text: impl AsRef<[u8]>, rules: &[&str]) {
+fn assert_reports_only(text: impl AsRef<[u8]>, rules: &[&str]) {
     assert_eq!(rules_of(text.as_ref()), rules);
 }
 
 #[test]
 fn nesting() {
-    says("[".repeat(100_000), "yaml/too-deep");
-    says("{a: ".repeat(10_000), "yaml/too-deep");
+    assert_reports("[".repeat(100_000), "yaml/too-deep");
+    assert_reports("{a: ".repeat(10_000), "yaml/too-deep");
     let block: String = (0..10_000)
         .map(|depth| format!("{}a:\n", " ".repeat(depth % 120)))
         .collect();
-    says(block, "yaml/too-deep");
+    assert_reports(block, "yaml/too-deep");
     let deep: String = (0..200)
         .map(|depth| format!("{}a:\n", " ".repeat(depth)))
         .collect();
-    says(deep, "yaml/too-deep");
+    assert_reports(deep, "yaml/too-deep");
     let json = "{\"a\":".repeat(10_000) + "1" + &"}".repeat(10_000);
-    says(json, "yaml/too-deep");
+    assert_reports(json, "yaml/too-deep");
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn aliases() {
         let aliases = vec![format!("*a{}", level - 1); 10].join(", ");
         laughs += &format!("a{level}: &a{level} [{aliases}]\n");
     }
-    says(laughs, "yaml/alias-bomb");
+    assert_reports(laughs, "yaml/alias-bomb");
     let mut merges = String::from("a0: &a0 {k0: x}\n");
     for level in 1..24 {
         merges += &format!(
@@ -61,25 +61,25 @@ fn aliases() {
             level - 1
         );
     }
-    says_only(merges, &["yaml/alias-bomb"]);
-    says("a: &a [*a]\n", "yaml/self-reference");
-    says("a: *nowhere\n", "yaml/unknown-anchor");
+    assert_reports_only(merges, &["yaml/alias-bomb"]);
+    assert_reports("a: &a [*a]\n", "yaml/self-reference");
+    assert_reports("a: *nowhere\n", "yaml/unknown-anchor");
     let anchors: String = (0..100_000).map(|n| format!("- &a{n} x\n")).collect();
-    says_only(anchors, &[]);
+    assert_reports_only(anchors, &[]);
 }
 
 #[test]
 #[ignore = "slow sweep"]
 fn sizes() {
     let keys: String = (0..200_000).map(|n| format!("k{n}: v\n")).collect();
-    says_only(&keys, &[]);
+    assert_reports_only(&keys, &[]);
     let doubled = keys + "k7: again\n";
-    says(doubled, "yaml/duplicate-key");
+    assert_reports(doubled, "yaml/duplicate-key");
     let comments = format!("spec:\n{}  a: b\n", "  # note\n".repeat(97));
-    says_only(comments, &[]);
+    assert_reports_only(comments, &[]);
     let scalar = format!("a: \"{}\"\n", "x".repeat(4 << 20));
-    says_only(scalar, &[]);
-    says(
+    assert_reports_only(scalar, &[]);
+    assert_reports(
         "%TAG ! tag:x,2000:\n".repeat(80_000) + "---\na: b\n",
         "yaml/directive",
     );
@@ -87,15 +87,15 @@ fn sizes() {
 
 #[test]
 fn bytes() {
-    says("a: b\0c\n", "yaml/control-character");
-    says("a:\n\t- b\n", "yaml/syntax-error");
-    says(b"a: \xff\n", "yaml/not-utf8");
-    says_only(b"\xff\xfea\0:\0 \0b\0\n\0", &[]);
-    says(b"a\0:\0 \0b\0\n\0", "yaml/not-utf8");
-    says(b"\xff\xfea\0:\0 \0b\0\n", "yaml/not-utf8");
-    says(b"\xef\xbb\xbfa: b # \xfc\n", "yaml/not-utf8");
-    says(b"# \xfc\na: |\n  # \xfc\n", "yaml/not-utf8");
-    says("a: \"\\", "yaml/syntax-error");
+    assert_reports("a: b\0c\n", "yaml/control-character");
+    assert_reports("a:\n\t- b\n", "yaml/syntax-error");
+    assert_reports(b"a: \xff\n", "yaml/not-utf8");
+    assert_reports_only(b"\xff\xfea\0:\0 \0b\0\n\0", &[]);
+    assert_reports(b"a\0:\0 \0b\0\n\0", "yaml/not-utf8");
+    assert_reports(b"\xff\xfea\0:\0 \0b\0\n", "yaml/not-utf8");
+    assert_reports(b"\xef\xbb\xbfa: b # \xfc\n", "yaml/not-utf8");
+    assert_reports(b"# \xfc\na: |\n  # \xfc\n", "yaml/not-utf8");
+    assert_reports("a: \"\\", "yaml/syntax-error");
 }
 
 #[test]
@@ -140,17 +140,17 @@ fn many_findings_of_one_kind() {
     let reserved = lines(20_000, |n| {
         format!("  - {{name: gardener-x{}, values: [a]}}\n", n / 2)
     });
-    says(
+    assert_reports(
         profile(format!("  machineCapabilities:\n{reserved}")),
         "capability/reserved-name",
     );
     let unreadable = lines(40_000, |_| "    - version: []\n".to_owned());
-    says(
+    assert_reports(
         profile(format!("  kubernetes:\n    versions:\n{unreadable}")),
         "schema/wrong-type",
     );
     let name = "a".repeat(100_000);
-    says(
+    assert_reports(
         profile(format!(
             "  machineImages:\n  - name: {name}\n  bastion: {{machineImage: {{name: {name}a}}}}\n"
         )),
@@ -253,7 +253,7 @@ fn large_provider_configs() {
     let versions = lines(8_000, |n| format!("    - version: 1.0.{n}\n"));
     let core = format!("  machineImages:\n  - name: gl\n    versions:\n{versions}");
     let entries = lines(8_000, |_| "    - {name: gl, versions: []}\n".to_owned());
-    says(
+    assert_reports(
         profile(format!(
             "  type: vsphere\n{core}  providerConfig:\n{}{entries}",
             header("vsphere")
@@ -264,7 +264,7 @@ fn large_provider_configs() {
         format!("      - {{version: 2.0.{n}, regions: [{{name: eu, ami: a}}]}}\n")
     });
     let part = format!("{}    - name: gl\n      versions:\n{others}", header("aws"));
-    says(
+    assert_reports(
         profile(format!("  type: aws\n{core}  providerConfig:\n{part}")),
         "provider/unmapped-version",
     );

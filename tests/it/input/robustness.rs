@@ -9,11 +9,11 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::base::yaml;
 use cpcap::check::lint::lint;
 
-use crate::common::{Dir, parsed, recorded};
+use crate::common::{Dir, parse_args, recorded};
 
 const SHOOT: &[u8] = b"kind: Shoot";
 
-fn judge(bytes: &[u8]) {
+fn lint_bytes(bytes: &[u8]) {
     let mut sources = Sources::default();
     let input = match yaml::decode_text(bytes.to_vec()) {
         Ok(text) => InputFile {
@@ -71,7 +71,7 @@ fn small_files() -> Vec<Vec<u8>> {
 fn every_truncation() {
     for file in small_files() {
         for end in 0..=file.len() {
-            judge(&file[..end]);
+            lint_bytes(&file[..end]);
         }
     }
 }
@@ -88,7 +88,7 @@ fn every_single_byte_flip() {
                 // non-ASCII byte.
                 for bit in [0x01, 0x02, 0x10, 0x20, 0x40, 0x80] {
                     flipped[at] = file[at] ^ bit;
-                    judge(&flipped);
+                    lint_bytes(&flipped);
                 }
             }
         };
@@ -138,7 +138,7 @@ fn every_command_handles_corrupted_files() {
         dir.write("whole.yaml", &whole);
         let questions: Vec<_> = QUESTIONS
             .iter()
-            .map(|line| parsed(&line.split(' ').collect::<Vec<_>>()))
+            .map(|line| parse_args(&line.split(' ').collect::<Vec<_>>()))
             .collect();
         let mut answered = 0;
         for (file, at) in cases.iter().skip(from).step_by(threads) {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::client::{Client, applied};
+use super::client::{Client, apply_text_edits};
 use super::{PROFILE, SHOOT, after};
 use crate::common::{Dir, root};
 
@@ -13,7 +13,7 @@ fn actions(client: &mut Client, uri: &str, at: &Value, kind: u8) -> Vec<Value> {
         "range": {"start": at, "end": at},
         "context": {"diagnostics": [], "triggerKind": kind},
     });
-    let answer = client.ask("textDocument/codeAction", &params);
+    let answer = client.call("textDocument/codeAction", &params);
     let all = answer["result"].as_array();
     all.unwrap_or_else(|| panic!("{answer}")).clone()
 }
@@ -36,17 +36,17 @@ fn shows_rule_documentation() {
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
     let all = actions(&mut client, &uri, &at, 2);
     let action = titled(&all, "show documentation for schema/unknown-field").unwrap();
-    let answer = client.ask("workspace/executeCommand", &action["command"]);
+    let answer = client.call("workspace/executeCommand", &action["command"]);
     assert_eq!(answer["result"], Value::Null, "{answer}");
-    let shown = client.queried_side("window/showDocument");
+    let shown = client.wait_for_request("window/showDocument");
     let page = dir.run(&["explain", "schema/unknown-field"]).stdout;
     let path = shown["params"]["uri"].as_str().unwrap();
     let path = path.strip_prefix("file://").unwrap();
     assert_eq!(std::fs::read_to_string(path).unwrap(), page);
     client.respond(&shown, &json!({"success": true}));
     // The file is deleted when the server exits.
-    client.ask("shutdown", &Value::Null);
-    client.tell("exit", &Value::Null);
+    client.call("shutdown", &Value::Null);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(0));
     assert!(!std::path::Path::new(path).exists());
 }
@@ -60,11 +60,11 @@ fn unknown_commands_are_rejected() {
         json!({"command": "cpcap.showRulePage", "arguments": []}),
         json!({"command": "cpcap.showRulePage"}),
     ] {
-        let answer = client.ask("workspace/executeCommand", &params);
+        let answer = client.call("workspace/executeCommand", &params);
         assert_eq!(answer["error"]["code"], -32602, "{answer}");
     }
     let nonsense = json!({"command": "cpcap.showRulePage", "arguments": ["../x"]});
-    let answer = client.ask("workspace/executeCommand", &nonsense);
+    let answer = client.call("workspace/executeCommand", &nonsense);
     assert_eq!(answer["result"], Value::Null, "{answer}");
 }
 
@@ -104,7 +104,7 @@ fn the_migration_action_matches_the_command() {
             assert_eq!(action.is_some(), written != text, "{all:?}\n{}", ran.stderr);
             if let Some(action) = action {
                 let edit = &action["edit"]["changes"][&uri];
-                assert_eq!(applied(&text, edit), written);
+                assert_eq!(apply_text_edits(&text, edit), written);
                 migrated += 1;
             }
             // Automatic requests, such as on cursor movement, do not offer it.
@@ -191,14 +191,14 @@ fn the_expiration_action_matches_retire() {
         available += 1;
         let title = action["title"].as_str().unwrap();
         assert!(title.contains("expire on 2027-02-25"), "{title}");
-        let edited = applied(text, &action["edit"]["changes"][&uri]);
+        let edited = apply_text_edits(text, &action["edit"]["changes"][&uri]);
         assert!(
             edited.matches(form).count() > text.matches(form).count(),
             "{edited}"
         );
         assert_eq!(edited, retired);
         // The action is not offered again once the date is set.
-        client.tell(
+        client.notify(
             "textDocument/didChange",
             &json!({"textDocument": {"uri": uri, "version": 2}, "contentChanges": [{"text": edited}]}),
         );
@@ -224,7 +224,7 @@ fn unsafe_fixes_are_marked() {
             json!({"start": {"line": 0, "character": 0}, "end": {"line": 9999, "character": 0}});
         let params =
             json!({"textDocument": {"uri": uri}, "range": whole, "context": {"diagnostics": []}});
-        let answer = client.ask("textDocument/codeAction", &params);
+        let answer = client.call("textDocument/codeAction", &params);
         let all = answer["result"].as_array().unwrap();
         for action in all
             .iter()
@@ -234,7 +234,7 @@ fn unsafe_fixes_are_marked() {
             unsafe_fixes += 1;
         }
         if let Some(all) = titled(all, "apply all safe cpcap fixes") {
-            let edited = applied(text, &all["edit"]["changes"][&uri]);
+            let edited = apply_text_edits(text, &all["edit"]["changes"][&uri]);
             dir.run(&[
                 "lint",
                 "profile.yaml",
@@ -265,7 +265,7 @@ fn actions_are_deduplicated() {
     let range = json!({"start": {"line": 0, "character": 0}, "end": {"line": 99, "character": 0}});
     let params =
         json!({"textDocument": {"uri": uri}, "range": range, "context": {"diagnostics": []}});
-    let answer = client.ask("textDocument/codeAction", &params);
+    let answer = client.call("textDocument/codeAction", &params);
     let all = answer["result"].as_array().unwrap();
     let findings: Vec<(&Value, &Value)> = all
         .iter()

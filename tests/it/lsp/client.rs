@@ -14,9 +14,9 @@ const PATIENCE: Duration = Duration::from_secs(120);
 pub struct Client {
     child: Child,
     messages: Receiver<Value>,
-    asked: i64,
+    last_request_id: i64,
     /// Unconsumed notifications and requests from the server.
-    pub heard: Vec<Value>,
+    pub pending: Vec<Value>,
 }
 
 impl Client {
@@ -48,21 +48,21 @@ impl Client {
         Self {
             child,
             messages,
-            asked: 0,
-            heard: Vec::new(),
+            last_request_id: 0,
+            pending: Vec::new(),
         }
     }
 
     /// Starts and initializes a server with `cwd` as its workspace folder.
     pub fn new(cwd: &Path, capabilities: &Value) -> Self {
         let mut client = Self::start(cwd);
-        client.greet(cwd, capabilities, &Value::Null);
+        client.initialize(cwd, capabilities, &Value::Null);
         client
     }
 
     /// Performs the `initialize` handshake with a folder, client capabilities and settings.
-    pub fn greet(&mut self, cwd: &Path, capabilities: &Value, settings: &Value) {
-        let answer = self.ask(
+    pub fn initialize(&mut self, cwd: &Path, capabilities: &Value, settings: &Value) {
+        let answer = self.call(
             "initialize",
             &json!({
                 "processId": null,
@@ -72,15 +72,18 @@ impl Client {
             }),
         );
         assert_eq!(answer["result"]["serverInfo"]["name"], "cpcap", "{answer}");
-        self.tell("initialized", &json!({}));
+        self.notify("initialized", &json!({}));
     }
 
     /// Waits for a request from the server.
-    pub fn queried_side(&mut self, method: &str) -> Value {
-        let known = self.heard.iter().position(|item| item["method"] == method);
+    pub fn wait_for_request(&mut self, method: &str) -> Value {
+        let known = self
+            .pending
+            .iter()
+            .position(|item| item["method"] == method);
         match known {
-            Some(at) => self.heard.remove(at),
-            None => self.hear(method),
+            Some(at) => self.pending.remove(at),
+            None => self.wait_for_notification(method),
         }
     }
 
@@ -102,32 +105,32 @@ impl Client {
     }
 
     /// Sends a notification.
-    pub fn tell(&mut self, method: &str, params: &Value) {
+    pub fn notify(&mut self, method: &str, params: &Value) {
         self.message(&json!({"jsonrpc": "2.0", "method": method, "params": params}));
     }
 
     /// Sends a request and waits for the response.
-    pub fn ask(&mut self, method: &str, params: &Value) -> Value {
+    pub fn call(&mut self, method: &str, params: &Value) -> Value {
         let id = self.request(method, params);
-        self.answer(id)
+        self.wait_for_response(id)
     }
 
     /// Sends a request.
     pub fn request(&mut self, method: &str, params: &Value) -> i64 {
-        self.asked += 1;
-        let id = self.asked;
+        self.last_request_id += 1;
+        let id = self.last_request_id;
         self.message(&json!({"jsonrpc": "2.0", "id": id, "method": method, "params": params}));
         id
     }
 
     /// Waits for the response to a request.
-    pub fn answer(&mut self, id: i64) -> Value {
+    pub fn wait_for_response(&mut self, id: i64) -> Value {
         loop {
             let message = self.next();
             if message["id"] == id && message.get("method").is_none() {
                 return message;
             }
-            self.heard.push(message);
+            self.pending.push(message);
         }
     }
 
@@ -147,7 +150,7 @@ impl Client {
     }
 
     /// Waits for a notification.
-    pub fn hear(&mut self, method: &str) -> Value {
+    pub fn wait_for_notification(&mut self, method: &str) -> Value {
         loop {
             let message = self.next();
             if message["method"] == method {
@@ -158,7 +161,7 @@ impl Client {
 
     pub fn open(&mut self, path: &Path, text: &str) -> String {
         let uri = uri(path);
-        self.tell(
+        self.notify(
             "textDocument/didOpen",
             &json!({"textDocument": {"uri": uri, "languageId": "yaml", "version": 1, "text": text}}),
         );
@@ -203,7 +206,7 @@ fn read(from: &mut impl BufRead) -> Option<Value> {
 }
 
 /// Applies text edits with UTF-16 columns.
-pub fn applied(text: &str, edits: &Value) -> String {
+pub fn apply_text_edits(text: &str, edits: &Value) -> String {
     let byte = |place: &Value| {
         let line = usize::try_from(place["line"].as_u64().unwrap()).unwrap();
         let mut left = place["character"].as_u64().unwrap();

@@ -9,13 +9,13 @@ use crate::common::Dir;
 /// Starts a server on `root`, opens the Shoot and returns the position of its machine type.
 fn open_shoot(dir: &Dir, root: &str, capabilities: &Value) -> (Client, Value) {
     let mut client = Client::start(dir.path());
-    client.ask(
+    client.call(
         "initialize",
         &json!({"processId": null, "rootUri": root, "capabilities": capabilities}),
     );
     let uri = format!("{root}/shoot.yaml");
     let document = json!({"uri": uri, "languageId": "yaml", "version": 1, "text": SHOOT});
-    client.tell("textDocument/didOpen", &json!({"textDocument": document}));
+    client.notify("textDocument/didOpen", &json!({"textDocument": document}));
     (
         client,
         json!({"textDocument": {"uri": uri}, "position": after(SHOOT, "        type: ")}),
@@ -24,7 +24,7 @@ fn open_shoot(dir: &Dir, root: &str, capabilities: &Value) -> (Client, Value) {
 
 fn hover(dir: &Dir, root: &str, capabilities: &Value) -> Value {
     let (mut client, position) = open_shoot(dir, root, capabilities);
-    client.ask("textDocument/hover", &position)["result"]["contents"].clone()
+    client.call("textDocument/hover", &position)["result"]["contents"].clone()
 }
 
 #[test]
@@ -71,14 +71,14 @@ fn ambiguous_profiles_are_reported_instead_of_guessed() {
     let (mut client, mut position) = open_shoot(&dir, &uri(dir.path()), &json!({}));
     for method in ["textDocument/definition", "textDocument/completion"] {
         assert_eq!(
-            client.ask(method, &position)["result"],
+            client.call(method, &position)["result"],
             json!([]),
             "{method}"
         );
     }
-    let hover = client.ask("textDocument/hover", &position)["result"].to_string();
+    let hover = client.call("textDocument/hover", &position)["result"].to_string();
     position["newName"] = json!("tiny");
-    let rename = client.ask("textDocument/rename", &position)["error"].to_string();
+    let rename = client.call("textDocument/rename", &position)["error"].to_string();
     for message in [hover, rename] {
         assert!(
             message.contains("a.yaml") && message.contains("b.yaml"),

@@ -38,14 +38,14 @@ const PIECES: &[&str] = &[
 ];
 
 /// A finding's rule, message and range in characters.
-type Told = (String, String, [usize; 4]);
+type DiagnosticSummary = (String, String, [usize; 4]);
 
-fn of_lint(dir: &Dir) -> Vec<Told> {
+fn lint_diagnostics(dir: &Dir) -> Vec<DiagnosticSummary> {
     let ran = dir.run(&["lint", ".", "--format", "json"]);
     let report: Value =
         serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
     let findings = report["findings"].as_array().unwrap();
-    let mut all: Vec<Told> = findings
+    let mut all: Vec<DiagnosticSummary> = findings
         .iter()
         .map(|finding| {
             let at = |side: &str, name: &str| {
@@ -68,8 +68,13 @@ fn of_lint(dir: &Dir) -> Vec<Told> {
     all
 }
 
-fn of_server(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<Told> {
-    let answer = client.ask(
+fn server_diagnostics(
+    client: &mut Client,
+    uri: &str,
+    text: &str,
+    bytes: bool,
+) -> Vec<DiagnosticSummary> {
+    let answer = client.call(
         "textDocument/diagnostic",
         &json!({"textDocument": {"uri": uri}}),
     );
@@ -77,7 +82,7 @@ fn of_server(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<Tol
     let items = answer["result"]["items"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
-    let mut all: Vec<Told> = items
+    let mut all: Vec<DiagnosticSummary> = items
         .iter()
         .map(|item| {
             let at = |side: &str| {
@@ -171,7 +176,7 @@ fn diagnostics_match_lint() {
         if step % 40 == 0 {
             if !uri.is_empty() {
                 for client in &mut clients {
-                    client.tell(
+                    client.notify(
                         "textDocument/didClose",
                         &json!({"textDocument": {"uri": uri}}),
                     );
@@ -210,7 +215,7 @@ fn diagnostics_match_lint() {
             version += 1;
             for (client, (_, bytes)) in clients.iter_mut().zip(encodings) {
                 let range = json!({"start": position(&text, from, bytes), "end": position(&text, to, bytes)});
-                client.tell(
+                client.notify(
                     "textDocument/didChange",
                     &json!({
                         "textDocument": {"uri": uri, "version": version},
@@ -221,11 +226,11 @@ fn diagnostics_match_lint() {
             text.replace_range(from..to, piece);
         }
         dir.write("a.yaml", &text);
-        let lint = of_lint(&dir);
+        let lint = lint_diagnostics(&dir);
         with_findings += usize::from(!lint.is_empty());
         for (client, (_, bytes)) in clients.iter_mut().zip(encodings) {
-            let server = of_server(client, &uri, &text, bytes);
-            let places = |all: &[Told]| -> Vec<(String, [usize; 4])> {
+            let server = server_diagnostics(client, &uri, &text, bytes);
+            let places = |all: &[DiagnosticSummary]| -> Vec<(String, [usize; 4])> {
                 all.iter()
                     .map(|(rule, _, at)| (rule.clone(), *at))
                     .collect()

@@ -133,7 +133,7 @@ fn every_request_is_answered_at_every_position() {
                 .map(|(method, params)| client.request(method, params))
                 .collect();
             for (id, (method, params)) in ids.into_iter().zip(chunk) {
-                let answer = client.answer(id);
+                let answer = client.wait_for_response(id);
                 let code = answer["error"]["code"].as_i64();
                 // An invalid rename may fail with `RequestFailed`.
                 let is_sound = code.is_none() || method.ends_with("rename") && code == Some(-32803);

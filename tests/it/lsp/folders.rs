@@ -11,7 +11,7 @@ use crate::common::Dir;
 
 fn codes(client: &mut Client, uri: &str) -> Vec<String> {
     let params = json!({"textDocument": {"uri": uri}});
-    let answer = client.ask("textDocument/diagnostic", &params);
+    let answer = client.call("textDocument/diagnostic", &params);
     let items = answer["result"]["items"].as_array().unwrap();
     let mut codes: Vec<String> = items
         .iter()
@@ -28,11 +28,11 @@ fn with_folders(cwd: &Path, folders: &[&Path]) -> Client {
         .iter()
         .map(|folder| json!({"uri": uri(folder), "name": "x"}))
         .collect();
-    client.ask(
+    client.call(
         "initialize",
         &json!({"processId": null, "workspaceFolders": folders, "capabilities": {}}),
     );
-    client.tell("initialized", &json!({}));
+    client.notify("initialized", &json!({}));
     client
 }
 
@@ -53,7 +53,7 @@ fn documents_without_a_file_are_distinct() {
         "file://",
     ];
     for (name, text) in names.iter().zip([PROFILE, bad, bad, PROFILE, bad]) {
-        client.tell(
+        client.notify(
             "textDocument/didOpen",
             &json!({"textDocument": {"uri": name, "languageId": "yaml", "version": 1, "text": text}}),
         );
@@ -69,7 +69,7 @@ fn documents_without_a_file_are_distinct() {
         assert_eq!(is_unknown(&found), 1, "{name}: {found:?}");
     }
     // An edit of one changes no other.
-    client.tell(
+    client.notify(
         "textDocument/didChange",
         &json!({"textDocument": {"uri": names[1], "version": 2}, "contentChanges": [{"text": ""}]}),
     );
@@ -77,7 +77,7 @@ fn documents_without_a_file_are_distinct() {
     assert_eq!(is_unknown(&codes(&mut client, names[0])), 1);
     assert_eq!(is_unknown(&codes(&mut client, names[2])), 1);
     // A closed document no longer provides context.
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": names[0]}}),
     );
@@ -95,7 +95,7 @@ fn an_open_document_is_visible_in_all_enclosing_folders() {
     let renamed = PROFILE.replace("name: shop", "name: other");
     let profile = client.open(&inner.join("profile.yaml"), &renamed);
     assert_eq!(codes(&mut client, &shoot), unknown_profile());
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": profile}}),
     );
@@ -117,7 +117,7 @@ fn folders_can_be_added_and_removed() {
                 .collect()
         };
         let event = json!({"event": {"added": all(added), "removed": all(removed)}});
-        client.tell("workspace/didChangeWorkspaceFolders", &event);
+        client.notify("workspace/didChangeWorkspaceFolders", &event);
     };
     change(&mut client, &[dir.path()], &[&sub]);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
@@ -139,7 +139,7 @@ fn excluded_files_are_visible_only_while_open() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let old = client.open(&dir.path().join("old/profile.yaml"), PROFILE);
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": old}}),
     );
@@ -157,14 +157,14 @@ fn invalid_configuration_hides_no_files() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let logged = |client: &Client| {
-        let messages = client.heard.iter();
+        let messages = client.pending.iter();
         messages
             .filter(|item| item["method"] == "window/logMessage")
             .count()
     };
     assert_eq!(logged(&client), 1);
     // The same error is not logged twice.
-    client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
+    client.notify("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     assert_eq!(logged(&client), 1);
 }

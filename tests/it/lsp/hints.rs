@@ -16,7 +16,7 @@ fn everything() -> Value {
 /// The inlay hints of a document, each with the text that precedes it on its line.
 fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String, String)> {
     let params = json!({"textDocument": {"uri": uri}, "range": everything()});
-    let answer = client.ask("textDocument/inlayHint", &params);
+    let answer = client.call("textDocument/inlayHint", &params);
     let all = answer["result"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
@@ -94,7 +94,7 @@ fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
         );
     }
     let document = json!({"textDocument": {"uri": uri(&dir.path().join("profile.yaml"))}});
-    let lenses = client.ask("textDocument/codeLens", &document);
+    let lenses = client.call("textDocument/codeLens", &document);
     let titles = lenses["result"].as_array().unwrap();
     all.extend(
         titles
@@ -140,13 +140,13 @@ fn every_kind_of_hint_can_be_disabled() {
             .collect();
         // Initialization options.
         let mut client = Client::start(dir.path());
-        client.greet(dir.path(), &json!({}), &off);
+        client.initialize(dir.path(), &json!({}), &off);
         open(&mut client);
         assert_eq!(labels(&mut client, &dir), rest);
         // A client that pushes changes. Omitted settings keep their initial values.
         let describe = |client: &mut Client, settings: &Value| {
             let params = json!({"settings": settings});
-            client.tell("workspace/didChangeConfiguration", &params);
+            client.notify("workspace/didChangeConfiguration", &params);
         };
         let mut client = Client::new(dir.path(), &json!({}));
         open(&mut client);
@@ -164,14 +164,14 @@ fn every_kind_of_hint_can_be_disabled() {
         }});
         let mut client = Client::new(dir.path(), &can);
         open(&mut client);
-        let requested = client.queried_side("workspace/configuration");
+        let requested = client.wait_for_request("workspace/configuration");
         assert_eq!(requested["params"]["items"], json!([{"section": "cpcap"}]));
         client.respond(&requested, &json!([off]));
         assert_eq!(labels(&mut client, &dir), rest);
-        client.queried_side("workspace/inlayHint/refresh");
-        client.queried_side("workspace/codeLens/refresh");
+        client.wait_for_request("workspace/inlayHint/refresh");
+        client.wait_for_request("workspace/codeLens/refresh");
         describe(&mut client, &Value::Null);
-        let requested = client.queried_side("workspace/configuration");
+        let requested = client.wait_for_request("workspace/configuration");
         client.respond(&requested, &json!([null]));
         assert_eq!(labels(&mut client, &dir), whole);
     }
@@ -182,12 +182,12 @@ fn settings_of_the_wrong_type_are_ignored_and_logged() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let mut client = Client::start(dir.path());
     let wrong = json!({"inlayHints": {"dates": "no"}, "codeLens": 5, "path": "x"});
-    client.greet(dir.path(), &json!({}), &wrong);
+    client.initialize(dir.path(), &json!({}), &wrong);
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(labels(&mut client, &dir), [FLAVOR, DATE, USES]);
     let logged: Vec<&Value> = client
-        .heard
+        .pending
         .iter()
         .filter(|item| item["method"] == "window/logMessage")
         .collect();

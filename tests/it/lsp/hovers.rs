@@ -23,7 +23,7 @@ pub fn shoot(name: &str, profile: &str, provider: &str, region: &str, machine: &
 fn hovered(client: &mut Client, uri: &str, text: &str, mark: &str, bytes: bool) -> String {
     let position = after_in(text, mark, bytes);
     let params = json!({"textDocument": {"uri": uri}, "position": position});
-    let answer = client.ask("textDocument/hover", &params);
+    let answer = client.call("textDocument/hover", &params);
     match &answer["result"] {
         Value::Null => "nothing".to_owned(),
         item => item["contents"]["value"].as_str().unwrap().to_owned(),

@@ -37,7 +37,7 @@ fn profiles_and_rules_are_linked() {
     let mut page = String::new();
     for (name, text) in files {
         let uri = client.open(&dir.path().join(name), text);
-        let answer = client.ask(
+        let answer = client.call(
             "textDocument/documentLink",
             &json!({"textDocument": {"uri": uri}}),
         );
@@ -56,7 +56,7 @@ fn profiles_and_rules_are_linked() {
                 .replace(&folder, "file:///folder");
             writeln!(page, "{name}:{}: {shown} -> {target}", line + 1).unwrap();
             if link["target"].is_null() {
-                let resolved = client.ask("documentLink/resolve", link);
+                let resolved = client.call("documentLink/resolve", link);
                 let target = resolved["result"]["target"].as_str().unwrap();
                 let path = target.strip_prefix("file://").unwrap();
                 let rule = link["data"].as_str().unwrap();

@@ -149,7 +149,7 @@ fn every_request_is_answered() {
         .unwrap();
     };
     for _ in 0..2 {
-        let findings = client.hear("textDocument/publishDiagnostics");
+        let findings = client.wait_for_notification("textDocument/publishDiagnostics");
         show("textDocument/publishDiagnostics", &findings["params"]);
     }
     let whole = |uri: &str| json!({"textDocument": {"uri": uri}});
@@ -188,7 +188,7 @@ fn every_request_is_answered() {
         params["context"] = json!({"includeDeclaration": true});
         show(
             &format!("{method}: {title}"),
-            &client.ask(method, &params)["result"],
+            &client.call(method, &params)["result"],
         );
     }
     for (title, method, mark) in [
@@ -211,7 +211,7 @@ fn every_request_is_answered() {
         let params = at(&shoot, SHOOT, mark);
         show(
             &format!("{method}: {title}"),
-            &client.ask(method, &params)["result"],
+            &client.call(method, &params)["result"],
         );
     }
     for (title, mark, new) in [
@@ -225,27 +225,27 @@ fn every_request_is_answered() {
         let mut params = at(&profile, PROFILE, mark);
         show(
             &format!("textDocument/prepareRename: {title}"),
-            &client.ask("textDocument/prepareRename", &params)["result"],
+            &client.call("textDocument/prepareRename", &params)["result"],
         );
         params["newName"] = json!(new);
-        let answer = client.ask("textDocument/rename", &params);
+        let answer = client.call("textDocument/rename", &params);
         let output = answer.get("result").unwrap_or(&answer["error"]);
         show(&format!("textDocument/rename: {title}"), output);
     }
     for method in ["textDocument/documentSymbol", "textDocument/foldingRange"] {
-        show(method, &client.ask(method, &whole(&shoot))["result"]);
+        show(method, &client.call(method, &whole(&shoot))["result"]);
     }
     let whole_range =
         json!({"start": {"line": 0, "character": 0}, "end": {"line": 99, "character": 0}});
     let params = json!({"textDocument": {"uri": profile}, "range": whole_range});
     for method in ["textDocument/inlayHint", "textDocument/codeLens"] {
-        show(method, &client.ask(method, &params)["result"]);
+        show(method, &client.call(method, &params)["result"]);
     }
     let position = after(SHOOT, "version: 1.0.");
     let params = json!({"textDocument": {"uri": shoot}, "positions": [position]});
     show(
         "textDocument/selectionRange",
-        &client.ask("textDocument/selectionRange", &params)["result"],
+        &client.call("textDocument/selectionRange", &params)["result"],
     );
     let position = after(PROFILE, "clasi");
     let params = json!({
@@ -255,11 +255,11 @@ fn every_request_is_answered() {
     });
     show(
         "textDocument/codeAction",
-        &client.ask("textDocument/codeAction", &params)["result"],
+        &client.call("textDocument/codeAction", &params)["result"],
     );
     show(
         "textDocument/diagnostic",
-        &client.ask("textDocument/diagnostic", &whole(&shoot))["result"],
+        &client.call("textDocument/diagnostic", &whole(&shoot))["result"],
     );
     golden(root().join("testdata/lsp/requests.txt"), &page);
 }
@@ -280,11 +280,11 @@ fn fix_all_matches_lint_fix() {
             "range": {"start": {"line": 0, "character": 0}, "end": end},
             "context": {"diagnostics": [], "only": ["source.fixAll"]},
         });
-        let answer = client.ask("textDocument/codeAction", &params);
+        let answer = client.call("textDocument/codeAction", &params);
         let [action] = &answer["result"].as_array().unwrap()[..] else {
             panic!("{answer}");
         };
-        let edited = client::applied(&text, &action["edit"]["changes"][&uri]);
+        let edited = client::apply_text_edits(&text, &action["edit"]["changes"][&uri]);
         dir.run(&["lint", "profile.yaml", "--fix"]);
         let fixed = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
         assert_ne!(fixed, text);
@@ -305,7 +305,7 @@ fn suppression_actions_suppress_the_finding() {
     let whole = json!({"start": {"line": 0, "character": 0}, "end": {"line": 99, "character": 0}});
     let params =
         json!({"textDocument": {"uri": uri}, "range": whole, "context": {"diagnostics": []}});
-    let answer = client.ask("textDocument/codeAction", &params);
+    let answer = client.call("textDocument/codeAction", &params);
     let actions = answer["result"].as_array().unwrap();
     let silences: Vec<&Value> = actions
         .iter()
@@ -328,7 +328,10 @@ fn suppression_actions_suppress_the_finding() {
     let before = rules(&profile);
     for action in silences {
         let rule = action["diagnostics"][0]["code"].as_str().unwrap();
-        let after = rules(&client::applied(&profile, &action["edit"]["changes"][&uri]));
+        let after = rules(&client::apply_text_edits(
+            &profile,
+            &action["edit"]["changes"][&uri],
+        ));
         let others: Vec<String> = before
             .iter()
             .filter(|item| *item != rule)

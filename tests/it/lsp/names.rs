@@ -42,13 +42,13 @@ fn responses_contain_no_control_characters() {
     ] {
         let params =
             json!({"textDocument": document, "range": range, "context": {"diagnostics": []}});
-        answers.push(client.ask(&format!("textDocument/{method}"), &params));
+        answers.push(client.call(&format!("textDocument/{method}"), &params));
     }
     for line in 0..text.lines().count() {
         for character in [6, 12, 20] {
             for method in ["hover", "completion"] {
                 let params = json!({"textDocument": document, "position": {"line": line, "character": character}});
-                answers.push(client.ask(&format!("textDocument/{method}"), &params));
+                answers.push(client.call(&format!("textDocument/{method}"), &params));
             }
         }
     }
@@ -79,7 +79,7 @@ fn hover_shows_names_as_they_are() {
     let uri = client.open(&dir.path().join("profile.yaml"), &hostile);
     for mark in ["version: 1.31.", "name: dis"] {
         let params = json!({"textDocument": {"uri": uri}, "position": after(&hostile, mark)});
-        let answer = client.ask("textDocument/hover", &params);
+        let answer = client.call("textDocument/hover", &params);
         let text = answer["result"]["contents"]["value"].as_str().unwrap();
         // Markup inside code spans is harmless.
         let outside: String = text.split('`').step_by(2).collect();
@@ -93,7 +93,7 @@ fn hover_shows_names_as_they_are() {
 
 fn labels(client: &mut Client, uri: &str, text: &str, mark: &str) -> Vec<(String, String)> {
     let params = json!({"textDocument": {"uri": uri}, "position": after(text, mark)});
-    let answer = client.ask("textDocument/completion", &params);
+    let answer = client.call("textDocument/completion", &params);
     let items = answer["result"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
@@ -185,15 +185,15 @@ fn profiles_are_found_by_their_references() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     let profile = client.open(&dir.path().join("profile.yaml"), PROFILE);
     let params = json!({"textDocument": {"uri": shoot}, "position": after(SHOOT, "    name: sh")});
-    let answer = client.ask("textDocument/definition", &params);
+    let answer = client.call("textDocument/definition", &params);
     assert_eq!(answer["result"][0]["uri"], profile.as_str(), "{answer}");
     let mut params =
         json!({"textDocument": {"uri": profile}, "position": after(PROFILE, "  name: sh")});
     params["context"] = json!({"includeDeclaration": false});
-    let answer = client.ask("textDocument/references", &params);
+    let answer = client.call("textDocument/references", &params);
     assert_eq!(answer["result"][0]["uri"], shoot.as_str(), "{answer}");
     params["newName"] = json!("other");
-    let answer = client.ask("textDocument/rename", &params);
+    let answer = client.call("textDocument/rename", &params);
     assert!(
         answer["error"]["message"]
             .as_str()
@@ -211,7 +211,7 @@ fn renaming_to_an_empty_name_has_a_specific_error() {
     for new in ["", " "] {
         let position = after(PROFILE, "name: sma");
         let params = json!({"textDocument": {"uri": uri}, "position": position, "newName": new});
-        let answer = client.ask("textDocument/rename", &params);
+        let answer = client.call("textDocument/rename", &params);
         let output = answer["error"]["message"].as_str().unwrap();
         assert_eq!(output, "the new name must not be empty");
     }

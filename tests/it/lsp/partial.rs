@@ -36,20 +36,20 @@ fn prefixes_resolve_to_full_versions() {
             json!({"textDocument": {"uri": document}, "position": after(texts[name], mark)})
         };
         for (name, mark) in [(0, entry), (1, beginning)] {
-            let hover = client.ask("textDocument/hover", &at(name, mark));
+            let hover = client.call("textDocument/hover", &at(name, mark));
             let findings = hover["result"]["contents"]["value"].as_str().unwrap();
             assert!(
                 findings.contains("Used by garden-a/web"),
                 "{mark}: {findings}"
             );
-            let defined = client.ask("textDocument/definition", &at(name, mark));
+            let defined = client.call("textDocument/definition", &at(name, mark));
             let [place] = &defined["result"].as_array().unwrap()[..] else {
                 panic!("{mark}: {defined}");
             };
             assert_eq!(place["range"]["start"]["line"], line(PROFILE, entry));
             let mut params = at(name, mark);
             params["context"] = json!({"includeDeclaration": true});
-            let used = client.ask("textDocument/references", &params);
+            let used = client.call("textDocument/references", &params);
             let used: Vec<&Value> = used["result"].as_array().unwrap().iter().collect();
             let lines = |name: usize| {
                 let document = uri(&dir.path().join(NAMES[name]));
@@ -60,7 +60,7 @@ fn prefixes_resolve_to_full_versions() {
             assert_eq!(lines(0), [line(PROFILE, entry)], "{mark}");
             assert_eq!(lines(1), [line(&shoot, beginning)], "{mark}");
         }
-        let lenses = client.ask("textDocument/codeLens", &at(0, entry));
+        let lenses = client.call("textDocument/codeLens", &at(0, entry));
         let lenses = lenses["result"].as_array().unwrap();
         let lens = |item: &&Value| item["range"]["start"]["line"] == line(PROFILE, entry);
         let lens = lenses.iter().find(lens).unwrap();

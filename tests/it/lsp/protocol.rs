@@ -16,9 +16,9 @@ fn the_request_lifecycle_is_enforced() {
     let mut client = Client::start(dir.path());
     let hover =
         || json!({"textDocument": {"uri": "file:///x"}, "position": {"line": 0, "character": 0}});
-    assert_eq!(code(&client.ask("textDocument/hover", &hover())), -32002);
-    client.tell("textDocument/didOpen", &json!({"nonsense": true}));
-    let answer = client.ask(
+    assert_eq!(code(&client.call("textDocument/hover", &hover())), -32002);
+    client.notify("textDocument/didOpen", &json!({"nonsense": true}));
+    let answer = client.call(
         "initialize",
         &json!({"processId": null, "rootUri": null, "capabilities": {}}),
     );
@@ -27,21 +27,21 @@ fn the_request_lifecycle_is_enforced() {
         "utf-16"
     );
     assert_eq!(
-        code(&client.ask("initialize", &json!({"capabilities": {}}))),
+        code(&client.call("initialize", &json!({"capabilities": {}}))),
         -32600
     );
     assert_eq!(
-        client.ask("textDocument/hover", &hover())["result"],
+        client.call("textDocument/hover", &hover())["result"],
         Value::Null
     );
     assert_eq!(
-        code(&client.ask("textDocument/hover", &json!({"position": 1}))),
+        code(&client.call("textDocument/hover", &json!({"position": 1}))),
         -32602
     );
-    assert_eq!(code(&client.ask("no/such/method", &json!(null))), -32601);
-    assert_eq!(client.ask("shutdown", &Value::Null)["result"], Value::Null);
-    assert_eq!(code(&client.ask("textDocument/hover", &hover())), -32600);
-    client.tell("exit", &Value::Null);
+    assert_eq!(code(&client.call("no/such/method", &json!(null))), -32601);
+    assert_eq!(client.call("shutdown", &Value::Null)["result"], Value::Null);
+    assert_eq!(code(&client.call("textDocument/hover", &hover())), -32600);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(0));
 }
 
@@ -49,7 +49,7 @@ fn the_request_lifecycle_is_enforced() {
 fn exit_without_shutdown_is_a_failure() {
     let dir = Dir::new();
     let mut client = Client::new(dir.path(), &json!({}));
-    client.tell("exit", &Value::Null);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(1));
     let client = Client::new(dir.path(), &json!({}));
     assert_eq!(client.end().code(), Some(2));
@@ -80,7 +80,7 @@ fn malformed_messages_get_an_error_and_are_skipped() {
     client.send(format!("content-length:    {}   \r\n\r\n{body}", body.len()).as_bytes());
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
     let position = after(PROFILE, "clasi");
-    let answer = client.ask(
+    let answer = client.call(
         "textDocument/hover",
         &json!({"textDocument": {"uri": uri}, "position": position}),
     );
@@ -114,7 +114,7 @@ fn cancelled_requests_get_only_one_response() {
         all.extend(format!("Content-Length: {}\r\n\r\n{body}", body.len()).into_bytes());
     }
     client.send(&all);
-    let answers: Vec<Value> = (100..140).map(|id| client.answer(id)).collect();
+    let answers: Vec<Value> = (100..140).map(|id| client.wait_for_response(id)).collect();
     assert!(
         answers[..20]
             .iter()
@@ -147,7 +147,7 @@ fn out_of_range_positions_are_clamped() {
             let params = json!({"textDocument": {"uri": uri}, "position": position});
             assert!(
                 client
-                    .ask("textDocument/hover", &params)
+                    .call("textDocument/hover", &params)
                     .get("error")
                     .is_none()
             );
@@ -174,14 +174,14 @@ fn out_of_range_positions_are_clamped() {
                 "type",
             ),
         ];
-        client.tell(
+        client.notify(
             "textDocument/didChange",
             &json!({
                 "textDocument": {"uri": uri, "version": 2},
                 "contentChanges": changes,
             }),
         );
-        let answer = client.ask(
+        let answer = client.call(
             "textDocument/diagnostic",
             &json!({"textDocument": {"uri": uri}}),
         );
@@ -205,7 +205,7 @@ fn unrelated_files_are_ignored() {
     let dir = Dir::with(&[("config.yaml", text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     client.open(&dir.path().join("config.yaml"), text);
-    let findings = client.hear("textDocument/publishDiagnostics");
+    let findings = client.wait_for_notification("textDocument/publishDiagnostics");
     assert_eq!(findings["params"]["diagnostics"], json!([]));
 }
 
@@ -218,7 +218,7 @@ fn unsaved_buffers_override_files() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("child.yaml"), child);
     let codes = |client: &mut Client| -> Vec<String> {
-        let answer = client.ask(
+        let answer = client.call(
             "textDocument/diagnostic",
             &json!({"textDocument": {"uri": uri}}),
         );
@@ -238,13 +238,13 @@ fn unsaved_buffers_override_files() {
         meanwhile.contains(&"namespaced/unknown-parent".to_owned()),
         "{meanwhile:?}"
     );
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": parent}}),
     );
     assert_eq!(codes(&mut client), before);
     std::fs::remove_file(dir.path().join("profile.yaml")).unwrap();
-    client.tell(
+    client.notify(
         "workspace/didChangeWatchedFiles",
         &json!({"changes": [{"uri": parent, "type": 3}]}),
     );
@@ -261,7 +261,7 @@ fn with_profile(dir: &Dir) -> (Client, String) {
 /// Asserts that a server still works.
 fn assert_works(client: &mut Client, uri: &str) {
     let params = json!({"textDocument": {"uri": uri}, "position": after(PROFILE, "updateStra")});
-    let answer = client.ask("textDocument/hover", &params);
+    let answer = client.call("textDocument/hover", &params);
     assert!(answer["result"]["contents"].is_object(), "{answer}");
 }
 
@@ -281,7 +281,7 @@ fn the_server_recovers_from_a_wrong_content_length() {
         for length in [0, 1, size - 1, size + 1, size + 30] {
             client.send(&framed(&length.to_string(), body.as_bytes()));
             // An excessive length consumes part of this message.
-            client.tell("$/lost", &json!({"x": "x".repeat(5000)}));
+            client.notify("$/lost", &json!({"x": "x".repeat(5000)}));
             let answer = client.reply();
             assert_eq!(
                 (code(&answer), &answer["id"]),
@@ -336,9 +336,9 @@ fn invalid_and_huge_messages_get_a_response() {
     }
     // 64 MB.
     let huge = "x".repeat(64 << 20);
-    let answer = client.ask("no/such/method", &json!({"x": huge}));
+    let answer = client.call("no/such/method", &json!({"x": huge}));
     assert_eq!(code(&answer), -32601, "{answer}");
-    client.tell("no/such/notification", &json!({"x": huge}));
+    client.notify("no/such/notification", &json!({"x": huge}));
     client.message(&json!({"jsonrpc": "2.0", "id": 999, "result": huge}));
     client.message(&json!({"jsonrpc": "2.0", "id": "a", "method": "no/such", "params": null}));
     let answer = client.reply();
@@ -351,14 +351,18 @@ fn invalid_and_huge_messages_get_a_response() {
 fn failed_initialization_and_early_exit() {
     let dir = Dir::new();
     let mut client = Client::start(dir.path());
-    assert_eq!(code(&client.ask("shutdown", &Value::Null)), -32002);
+    assert_eq!(code(&client.call("shutdown", &Value::Null)), -32002);
     for params in [
         json!(null),
         json!([]),
         json!({"capabilities": 5}),
         json!({}),
     ] {
-        assert_eq!(code(&client.ask("initialize", &params)), -32602, "{params}");
+        assert_eq!(
+            code(&client.call("initialize", &params)),
+            -32602,
+            "{params}"
+        );
     }
     let roots = [
         "file:///no/such/folder",
@@ -370,12 +374,12 @@ fn failed_initialization_and_early_exit() {
         .map(|uri| json!({"uri": uri, "name": "x"}))
         .collect();
     let params = json!({"processId": null, "workspaceFolders": folders, "capabilities": {}});
-    let answer = client.ask("initialize", &params);
+    let answer = client.call("initialize", &params);
     assert_eq!(answer["result"]["serverInfo"]["name"], "cpcap", "{answer}");
-    client.tell("exit", &Value::Null);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(1));
     let mut client = Client::start(dir.path());
-    client.tell("exit", &Value::Null);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(1));
     // Half a message, and half a header.
     for bytes in [&b"Content-Length: 9\r\n\r\n{"[..], b"Content-Le", b""] {
@@ -404,18 +408,18 @@ fn out_of_order_edits_are_tolerated() {
         place(9999, 3),
         place(u64::from(u32::MAX), u64::from(u32::MAX)),
     );
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": other}}),
     );
-    client.tell("textDocument/didChange", &change(&other, &beyond));
-    client.tell("textDocument/didChange", &change(&uri, &backwards));
-    client.tell("textDocument/didChange", &change(&uri, &beyond));
-    client.tell("textDocument/didChange", &json!({"contentChanges": 1}));
-    client.tell("$/cancelRequest", &json!({"id": 12345}));
-    client.tell("$/cancelRequest", &json!({"id": "no-such-request"}));
-    client.tell("$/cancelRequest", &json!({}));
-    client.tell(
+    client.notify("textDocument/didChange", &change(&other, &beyond));
+    client.notify("textDocument/didChange", &change(&uri, &backwards));
+    client.notify("textDocument/didChange", &change(&uri, &beyond));
+    client.notify("textDocument/didChange", &json!({"contentChanges": 1}));
+    client.notify("$/cancelRequest", &json!({"id": 12345}));
+    client.notify("$/cancelRequest", &json!({"id": "no-such-request"}));
+    client.notify("$/cancelRequest", &json!({}));
+    client.notify(
         "workspace/didChangeWorkspaceFolders",
         &json!({"event": {"added": [], "removed": [
             {"uri": "file:///no/such", "name": "x"},
@@ -425,7 +429,7 @@ fn out_of_order_edits_are_tolerated() {
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     assert_works(&mut client, &uri);
     for _ in 0..2 {
-        client.tell(
+        client.notify(
             "textDocument/didClose",
             &json!({"textDocument": {"uri": uri}}),
         );
@@ -439,7 +443,7 @@ fn out_of_order_edits_are_tolerated() {
         "codeLens",
         "foldingRange",
     ] {
-        let answer = client.ask(&format!("textDocument/{method}"), &params);
+        let answer = client.call(&format!("textDocument/{method}"), &params);
         assert_eq!(answer.get("result"), Some(&Value::Null), "{answer}");
     }
 }
@@ -457,19 +461,19 @@ fn open_documents_survive_folder_deletion() {
     for removed in [work.join("a"), work.clone()] {
         std::fs::remove_dir_all(removed).unwrap();
         assert_works(&mut client, &uri);
-        client.tell(
+        client.notify(
             "workspace/didChangeWatchedFiles",
             &json!({"changes": [{"uri": uri, "type": 3}]}),
         );
         assert_works(&mut client, &uri);
     }
-    client.tell(
+    client.notify(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": uri}}),
     );
     client.open(&work.join("a/profile.yaml"), PROFILE);
     assert_works(&mut client, &uri);
-    assert_eq!(client.ask("shutdown", &Value::Null)["result"], Value::Null);
-    client.tell("exit", &Value::Null);
+    assert_eq!(client.call("shutdown", &Value::Null)["result"], Value::Null);
+    client.notify("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(0));
 }

@@ -28,14 +28,14 @@ fn changes_in_other_files_trigger_all_refreshes() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     let pause = || std::thread::sleep(std::time::Duration::from_millis(300));
     let refreshes = |client: &mut Client| -> Vec<String> {
-        client.ask(
+        client.call(
             "textDocument/hover",
             &json!({
                 "textDocument": {"uri": shoot},
                 "position": {"line": 0, "character": 0},
             }),
         );
-        let messages = client.heard.drain(..);
+        let messages = client.pending.drain(..);
         let methods = messages.filter_map(|item| item["method"].as_str().map(str::to_owned));
         let all: Vec<String> = methods.filter(|item| item.ends_with("/refresh")).collect();
         all
@@ -49,17 +49,17 @@ fn changes_in_other_files_trigger_all_refreshes() {
         (".cpcap.yaml", "select: [shoot]\n"),
     ] {
         dir.write(name, text);
-        client.tell("workspace/didChangeWatchedFiles", &changed);
+        client.notify("workspace/didChangeWatchedFiles", &changed);
         for method in REFRESHES {
-            client.queried_side(method);
+            client.wait_for_request(method);
         }
     }
     // With a second document open, opening and editing also trigger refreshes.
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     for method in REFRESHES {
-        client.queried_side(method);
+        client.wait_for_request(method);
     }
-    client.tell(
+    client.notify(
         "textDocument/didChange",
         &json!({
             "textDocument": {"uri": shoot, "version": 2},
@@ -67,7 +67,7 @@ fn changes_in_other_files_trigger_all_refreshes() {
         }),
     );
     for method in REFRESHES {
-        client.queried_side(method);
+        client.wait_for_request(method);
     }
 }
 
@@ -81,7 +81,7 @@ fn folders_without_open_documents_are_refreshed() {
     });
     let mut client = Client::new(dir.path(), &can);
     dir.write("profile.yaml", "a: 1\n");
-    client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
-    let requested = client.queried_side(REFRESHES[0]);
+    client.notify("workspace/didChangeWatchedFiles", &json!({"changes": []}));
+    let requested = client.wait_for_request(REFRESHES[0]);
     assert_eq!(requested["params"], Value::Null);
 }

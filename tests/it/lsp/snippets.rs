@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use serde_json::{Value, json};
 
-use super::client::{Client, applied};
+use super::client::{Client, apply_text_edits};
 use super::{ENCODINGS, PROFILE, after_in};
 use crate::common::{Dir, golden, root};
 
@@ -17,7 +17,7 @@ fn with_dash(text: &str, mark: &str, column: usize) -> (String, String) {
 
 fn new_entry(client: &mut Client, uri: &str, position: &Value) -> Option<Value> {
     let params = json!({"textDocument": {"uri": uri}, "position": position});
-    let answer = client.ask("textDocument/completion", &params);
+    let answer = client.call("textDocument/completion", &params);
     let all = answer["result"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
@@ -134,7 +134,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
             };
             let mut edit = entry["textEdit"].clone();
             edit["newText"] = json!(new);
-            let whole = applied(&edited, &json!([edit]));
+            let whole = apply_text_edits(&edited, &json!([edit]));
             if snippets {
                 assert_eq!(schema(&whole), known, "{file}: {mark}\n{whole}");
             } else {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::client::{Client, applied};
+use super::client::{Client, apply_text_edits};
 use super::{ENCODINGS, PROFILE, SHOOT, after_in};
 use crate::common::Dir;
 
@@ -38,7 +38,7 @@ fn completed(name: &str, marked: &str) -> (String, Vec<Value>) {
             "textDocument": {"uri": uri},
             "position": after_in(&text, before, bytes),
         });
-        let answer = client.ask("textDocument/completion", &params);
+        let answer = client.call("textDocument/completion", &params);
         if !bytes {
             all = answer["result"].as_array().cloned();
         }
@@ -114,7 +114,7 @@ fn chosen(name: &str, marked: &str, label: &str) -> String {
     let (text, all) = completed(name, marked);
     let item = all.iter().find(|entry| entry["label"] == label);
     let item = item.unwrap_or_else(|| panic!("no {label}: {:?}", labels(&all)));
-    applied(&text, &json!([item["textEdit"]]))
+    apply_text_edits(&text, &json!([item["textEdit"]]))
 }
 
 #[test]

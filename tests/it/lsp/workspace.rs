@@ -11,7 +11,7 @@ use crate::common::Dir;
 /// Pulls workspace diagnostics. Returns the reports by file name, and the new result IDs.
 fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Value>, Vec<Value>) {
     let params = json!({"previousResultIds": known});
-    let answer = client.ask("workspace/diagnostic", &params);
+    let answer = client.call("workspace/diagnostic", &params);
     let items = answer["result"]["items"].as_array();
     let items = items.unwrap_or_else(|| panic!("{answer}"));
     let folder = format!("{}/", uri(dir.path()));
@@ -87,7 +87,7 @@ fn workspace_diagnostics_match_lint() {
     assert_eq!(codes(&all["shoots/lost.yaml"]), [""; 0]);
     // A deleted file's diagnostics are cleared.
     std::fs::remove_file(dir.path().join("shoots/web.yaml")).unwrap();
-    client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
+    client.notify("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     let (all, known) = pull(&mut client, &dir, &known);
     assert_eq!(codes(&all["shoots/web.yaml"]), [""; 0]);
     let (all, _) = pull(&mut client, &dir, &known);
@@ -126,9 +126,9 @@ fn configuration_files_have_diagnostics() {
         let mut client = Client::new(dir.path(), &json!({}));
         // The buffer is validated, not the saved file.
         let file = client.open(&dir.path().join(".cpcap.yaml"), text);
-        let findings = client.hear("textDocument/publishDiagnostics");
+        let findings = client.wait_for_notification("textDocument/publishDiagnostics");
         let params = json!({"textDocument": {"uri": file}});
-        let pulled = client.ask("textDocument/diagnostic", &params);
+        let pulled = client.call("textDocument/diagnostic", &params);
         let found = findings["params"]["diagnostics"].as_array().unwrap();
         assert_eq!(pulled["result"]["items"].as_array().unwrap(), found);
         assert!(!found.is_empty(), "{text}");
@@ -158,7 +158,7 @@ fn configuration_files_have_diagnostics() {
     let dir = Dir::with(&[(".cpcap.yaml", "igno")]);
     let mut client = Client::new(dir.path(), &json!({}));
     client.open(&dir.path().join(".cpcap.yaml"), good);
-    let findings = client.hear("textDocument/publishDiagnostics");
+    let findings = client.wait_for_notification("textDocument/publishDiagnostics");
     assert_eq!(findings["params"]["diagnostics"], json!([]));
 }
 
@@ -194,14 +194,14 @@ fn context_outside_of_the_folder_is_watched() {
         "relativePatternSupport": true,
     }}});
     let mut client = Client::new(&here, &can);
-    let own = client.queried_side("client/registerCapability");
+    let own = client.wait_for_request("client/registerCapability");
     assert_eq!(own["params"]["registrations"][0]["id"], "files");
-    let around = client.queried_side("client/registerCapability");
+    let around = client.wait_for_request("client/registerCapability");
     assert_eq!(watched(&around), [uri(&dir.path().join("around"))]);
     let shoot = client.open(&here.join("web.yaml"), SHOOT);
     let found = |client: &mut Client| {
         let params = json!({"textDocument": {"uri": shoot}});
-        let answer = client.ask("textDocument/diagnostic", &params);
+        let answer = client.call("textDocument/diagnostic", &params);
         answer["result"]["items"].as_array().unwrap().len()
     };
     assert_eq!(found(&mut client), 1);
@@ -209,17 +209,17 @@ fn context_outside_of_the_folder_is_watched() {
     dir.write("around/profile.yaml", PROFILE);
     let changed =
         json!({"changes": [{"uri": uri(&dir.path().join("around/profile.yaml")), "type": 2}]});
-    client.tell("workspace/didChangeWatchedFiles", &changed);
+    client.notify("workspace/didChangeWatchedFiles", &changed);
     assert_eq!(found(&mut client), 0);
     // The configuration switches to a different context directory.
     dir.write("here/.cpcap.yaml", "with: [../more/profile.yaml]\n");
-    client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
-    let removed = client.queried_side("client/unregisterCapability");
+    client.notify("workspace/didChangeWatchedFiles", &json!({"changes": []}));
+    let removed = client.wait_for_request("client/unregisterCapability");
     assert_eq!(
         removed["params"]["unregisterations"][0]["id"],
         "files around"
     );
-    let around = client.queried_side("client/registerCapability");
+    let around = client.wait_for_request("client/registerCapability");
     assert_eq!(watched(&around), [uri(&dir.path().join("more"))]);
     assert_eq!(found(&mut client), 0);
 }
@@ -249,7 +249,7 @@ fn renames_do_not_depend_on_files() {
             let mut client = Client::new(dir.path(), &json!({}));
             let uri = client.open(&dir.path().join(name), text);
             let params = json!({"textDocument": {"uri": uri}, "position": after(text, mark), "newName": new});
-            let answer = client.ask("textDocument/rename", &params);
+            let answer = client.call("textDocument/rename", &params);
             let edits = answer["result"]["changes"].as_object().map(|files| {
                 let all = files.values().map(|edits| edits.as_array().unwrap().len());
                 all.sum::<usize>()

@@ -72,7 +72,7 @@ fn cells(page: &str, profile_table: usize) -> Vec<Vec<(String, String)>> {
 }
 
 /// Parses a compatibility cell into its JSON form.
-fn fit(text: &str) -> Value {
+fn parse_compatibility(text: &str) -> Value {
     let numbers = |text: &str| -> Vec<usize> {
         let numbers = text.split(',').filter(|number| !number.is_empty());
         numbers.map(|number| number.parse().unwrap()).collect()
@@ -104,13 +104,15 @@ fn fit(text: &str) -> Value {
 /// Parses a cell of any kind of table.
 fn read_back(kind: &str, text: &str) -> Value {
     match kind {
-        "versions" => fit(text),
+        "versions" => parse_compatibility(text),
         "flavors" => match text {
             "★" => json!({"compatible": true, "selected": "yes"}),
             "?" => json!({"compatible": true, "selected": "ambiguous"}),
             "o" => json!({"compatible": true, "selected": "no"}),
             "✗" => json!({"compatible": false, "selected": "no"}),
-            other => json!({"compatible": fit(other)["compatible"], "selected": "no"}),
+            other => {
+                json!({"compatible": parse_compatibility(other)["compatible"], "selected": "no"})
+            }
         },
         "images" => match text.split_once(' ') {
             Some((version, rest)) => {
@@ -118,12 +120,12 @@ fn read_back(kind: &str, text: &str) -> Value {
                     .rsplit_once(' ')
                     .filter(|(_, last)| !last.starts_with(|c: char| c.is_ascii_digit()))
                     .unwrap_or((rest, "supported"));
-                let mut cell = fit(sign);
+                let mut cell = parse_compatibility(sign);
                 cell["version"] = json!(version);
                 cell["classification"] = json!(classification);
                 cell
             }
-            None => fit(text),
+            None => parse_compatibility(text),
         },
         "regions" => match text {
             "✓" => json!("artifact"),

@@ -15,7 +15,7 @@ use crate::properties::corpus::targets::tape::Tape;
 use crate::properties::corpus::targets::{TARGETS, generated, named};
 
 /// Checks the cases on several threads.
-fn each<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
+fn check_in_parallel<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
     let next = AtomicUsize::new(0);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
@@ -91,7 +91,7 @@ fn findings(dir: &Dir, files: &[&str]) -> Vec<Value> {
 }
 
 /// The sorted contents of the findings, without their locations.
-fn said(findings: &[Value]) -> Vec<String> {
+fn describe_findings(findings: &[Value]) -> Vec<String> {
     let keys = [
         "rule",
         "severity",
@@ -157,7 +157,7 @@ fn example_files_satisfy_the_fuzz_invariants() {
         cases.push(("merging", &pair[0].0, both.clone()));
         cases.push(("maintenance", &pair[0].0, both));
     }
-    each(&cases, |(name, path, text)| {
+    check_in_parallel(&cases, |(name, path, text)| {
         let outcome = (named(name).unwrap().check)(text.as_bytes());
         assert_eq!(outcome, Ok(()), "{name}: {path}");
     });
@@ -175,7 +175,7 @@ fn generated_objects_satisfy_the_fuzz_invariants() {
         };
         cases.extend(seeds(all, some).into_iter().map(|seed| (target, seed)));
     }
-    each(&cases, |(target, seed)| {
+    check_in_parallel(&cases, |(target, seed)| {
         let input = [vec![1], tape(*seed)].concat();
         let outcome = (target.check)(&input);
         assert_eq!(outcome, Ok(()), "{}, seed {seed}", target.name);
@@ -185,7 +185,7 @@ fn generated_objects_satisfy_the_fuzz_invariants() {
 #[test]
 #[ignore = "slow sweep"]
 fn the_order_of_files_changes_no_output() {
-    each(&seeds(300, 12), |seed| {
+    check_in_parallel(&seeds(300, 12), |seed| {
         let objects = objects(*seed);
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
         let dir = Dir::with(&[
@@ -223,7 +223,7 @@ fn the_order_of_files_changes_no_output() {
 }
 
 /// Serializes the objects of a seed twice, with different key orders.
-fn orders(seed: u64) -> [String; 2] {
+fn serialize_in_two_orders(seed: u64) -> [String; 2] {
     let mut rng = Rng::with_seed(seed);
     let objects = objects(seed);
     let mut other = String::new();
@@ -272,11 +272,11 @@ fn the_order_of_keys_changes_no_finding() {
     let mut seeds = seeds(3_000, 60);
     // With these seeds, several findings share the first key of a list entry.
     seeds.extend([338, 449, 981, 1_710, 164, 229]);
-    each(&seeds, |seed| {
-        let [one, other] = orders(*seed);
+    check_in_parallel(&seeds, |seed| {
+        let [one, other] = serialize_in_two_orders(*seed);
         let dir = Dir::with(&[("one.yaml", &one), ("other.yaml", &other)]);
         let [first, second] = ["one.yaml", "other.yaml"].map(|file| {
-            said(&findings(&dir, &[file]))
+            describe_findings(&findings(&dir, &[file]))
                 .iter()
                 .map(|output| without_order(output))
                 .collect::<Vec<_>>()
@@ -292,8 +292,8 @@ fn the_order_of_keys_changes_no_answer() {
     let mut seeds = seeds(300, 12);
     // An expired override without an `expirationDate`.
     seeds.push(40);
-    each(&seeds, |seed| {
-        let texts = orders(*seed);
+    check_in_parallel(&seeds, |seed| {
+        let texts = serialize_in_two_orders(*seed);
         let old = lines(&objects(seed + 2));
         for command in [
             &["match", "x.yaml"][..],
@@ -318,13 +318,13 @@ fn the_order_of_keys_changes_no_answer() {
 
 #[test]
 fn a_list_has_the_findings_of_its_items() {
-    each(&seeds(1_000, 40), |seed| {
+    check_in_parallel(&seeds(1_000, 40), |seed| {
         let mut objects = objects(*seed);
         // A text between documents belongs to one of them, and in a list to none.
         objects.retain(Value::is_object);
         let list = json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string();
         let dir = Dir::with(&[("items.yaml", &lines(&objects)), ("list.yaml", &list)]);
-        let items = said(&findings(&dir, &["items.yaml"]));
+        let items = describe_findings(&findings(&dir, &["items.yaml"]));
         let mut list_items = findings(&dir, &["list.yaml"]);
         // Paths begin at the list.
         for finding in &mut list_items {
@@ -341,7 +341,7 @@ fn a_list_has_the_findings_of_its_items() {
                 };
             }
         }
-        assert_eq!(items, said(&list_items), "seed {seed}\n{list}");
+        assert_eq!(items, describe_findings(&list_items), "seed {seed}\n{list}");
     });
 }
 
@@ -392,7 +392,7 @@ fn one_processor_changes_no_output() {
 #[test]
 fn render_prints_equivalent_yaml_and_json() {
     let rendered = AtomicUsize::new(0);
-    each(&seeds(600, 30), |seed| {
+    check_in_parallel(&seeds(600, 30), |seed| {
         let objects = objects(*seed);
         let dir = Dir::with(&[("x.yaml", &lines(&objects))]);
         let [yaml, json] =
@@ -430,7 +430,7 @@ fn render_prints_equivalent_yaml_and_json() {
 #[test]
 fn resolve_is_idempotent() {
     let written = AtomicUsize::new(0);
-    each(&seeds(600, 30), |seed| {
+    check_in_parallel(&seeds(600, 30), |seed| {
         let objects = objects(*seed);
         let dir = Dir::with(&[
             ("profiles.yaml", &lines(&objects[..2])),
@@ -471,7 +471,7 @@ fn resolve_is_idempotent() {
 #[test]
 fn migrate_is_idempotent() {
     let migrated = AtomicUsize::new(0);
-    each(&seeds(1_000, 60), |seed| {
+    check_in_parallel(&seeds(1_000, 60), |seed| {
         let objects = objects(*seed);
         let dir = Dir::with(&[("x.yaml", &objects[0].to_string())]);
         let first = dir.run(&["migrate", "x.yaml"]);

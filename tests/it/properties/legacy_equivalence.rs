@@ -15,7 +15,7 @@ const IMAGES: [&str; 2] = ["gardenlinux", "suse-chost"];
 const VERSIONS: [&str; 3] = ["1.0.0", "1.1.0", "2.0.0"];
 
 /// A provider's format for image references.
-struct Form {
+struct ImageFormat {
     provider: &'static str,
     /// Generates the legacy entries of one version, without the `version` field.
     old: fn(&mut Rng) -> Vec<Value>,
@@ -26,29 +26,29 @@ struct Form {
     knows_arm64: bool,
 }
 
-const FORMS: [Form; 5] = [
-    Form {
+const FORMS: [ImageFormat; 5] = [
+    ImageFormat {
         provider: "aws",
         old: |rng| vec![regions(rng, "ami", true)],
         flavors: by_architecture,
         vocabulary: plain,
         knows_arm64: true,
     },
-    Form {
+    ImageFormat {
         provider: "openstack",
         old: openstack,
         flavors: by_architecture,
         vocabulary: plain,
         knows_arm64: true,
     },
-    Form {
+    ImageFormat {
         provider: "gcp",
         old: gcp,
         flavors: |entries| entries.iter().map(flavor).collect(),
         vocabulary: plain,
         knows_arm64: true,
     },
-    Form {
+    ImageFormat {
         provider: "azure",
         old: azure,
         flavors: |entries| entries.iter().map(flavor).collect(),
@@ -56,7 +56,7 @@ const FORMS: [Form; 5] = [
         knows_arm64: true,
     },
     // The legacy format is for amd64, whatever the machine type is.
-    Form {
+    ImageFormat {
         provider: "alicloud",
         old: |rng| vec![regions(rng, "id", false)],
         flavors: by_architecture,
@@ -78,7 +78,7 @@ fn name(rng: &mut Rng) -> String {
 }
 
 /// Sets a random legacy architecture, or omits it to imply amd64.
-fn say_architecture(rng: &mut Rng, entry: &mut Value) {
+fn set_random_architecture(rng: &mut Rng, entry: &mut Value) {
     match rng.u8(..3) {
         0 => {}
         other => entry["architecture"] = json!(ARCHITECTURES[usize::from(other - 1)]),
@@ -92,7 +92,7 @@ fn regions(rng: &mut Rng, field: &str, architectures: bool) -> Value {
         for _ in 0..rng.usize(..if architectures { 4 } else { 2 }) {
             let mut mapping = json!({"name": region, field: name(rng)});
             if architectures {
-                say_architecture(rng, &mut mapping);
+                set_random_architecture(rng, &mut mapping);
             }
             all.push(mapping);
         }
@@ -118,7 +118,7 @@ fn openstack(rng: &mut Rng) -> Vec<Value> {
 fn gcp(rng: &mut Rng) -> Vec<Value> {
     let entry = |rng: &mut Rng| {
         let mut entry = json!({"image": name(rng)});
-        say_architecture(rng, &mut entry);
+        set_random_architecture(rng, &mut entry);
         entry
     };
     (0..rng.usize(1..4)).map(|_| entry(rng)).collect()
@@ -135,7 +135,7 @@ fn azure(rng: &mut Rng) -> Vec<Value> {
             ])
             .unwrap();
         let mut entry = json!({field: name(rng)});
-        say_architecture(rng, &mut entry);
+        set_random_architecture(rng, &mut entry);
         if rng.bool() {
             entry["acceleratedNetworking"] = json!(rng.bool());
         }
@@ -197,7 +197,7 @@ fn flavor(entry: &Value) -> Value {
 
 /// Three equivalent profiles: legacy, capabilities with legacy provider entries, and capabilities
 /// with flavors.
-fn profiles(form: &Form, rng: &mut Rng) -> [Value; 3] {
+fn profiles(form: &ImageFormat, rng: &mut Rng) -> [Value; 3] {
     let (mut old, mut new, mut core) = (Vec::new(), Vec::new(), Vec::new());
     for image in IMAGES {
         let (mut old_versions, mut new_versions) = (Vec::new(), Vec::new());
@@ -283,9 +283,9 @@ fn answer(found: Result<Artifact<'_>, NoArtifact>) -> Result<String, &'static st
 
 /// Looks up all machine types, images, versions and regions. `pool` maps a machine type's
 /// architecture to the pool's.
-fn answers(
+fn look_up_all(
     profile: &Value,
-    form: &Form,
+    form: &ImageFormat,
     pool: fn(&'static str) -> &'static str,
 ) -> Vec<(String, Result<String, &'static str>)> {
     let mut sources = Sources::default();
@@ -339,15 +339,15 @@ fn equivalent_profiles_select_the_same_images() {
         let (mut with, mut without, mut undecided) = (0, 0, 0);
         for _ in 0..100 {
             let [legacy, mixed, new] = profiles(form, &mut rng);
-            let wanted = answers(&legacy, form, |own| own);
+            let wanted = look_up_all(&legacy, form, |own| own);
             assert_eq!(
-                answers(&mixed, form, |own| own),
+                look_up_all(&mixed, form, |own| own),
                 wanted,
                 "{} with the legacy format beside a vocabulary: {mixed}\n{legacy}",
                 form.provider
             );
             assert_eq!(
-                answers(&new, form, |own| own),
+                look_up_all(&new, form, |own| own),
                 wanted,
                 "{} with flavors: {new}\n{legacy}",
                 form.provider
@@ -355,7 +355,7 @@ fn equivalent_profiles_select_the_same_images() {
             // A machine type's own architecture overrides the pool's.
             let other = |own: &'static str| if own == "amd64" { "arm64" } else { "amd64" };
             assert_eq!(
-                answers(&new, form, other),
+                look_up_all(&new, form, other),
                 wanted,
                 "{} with another architecture of the pool",
                 form.provider

@@ -12,10 +12,12 @@ use cpcap::check::rules::namespaced::view::{NamespacedView, StoredNamespaced};
 use cpcap::gardener::merge;
 use serde_json::{Value, json};
 
-use crate::properties::corpus::targets::objects::{self, EMPTY, beside_defaults, render};
+use crate::properties::corpus::targets::objects::{
+    self, EMPTY, find_difference_ignoring_defaults, render,
+};
 
 fn cases() -> Vec<Value> {
-    crate::common::recorded::part("namespaced")
+    crate::common::recorded::sample_cases("namespaced")
 }
 
 /// Parses a parent and a child, and passes both to `act`.
@@ -175,7 +177,12 @@ fn rendering_is_idempotent() {
         );
         let once = with_both(parent, object, render);
         let twice = again(&once);
-        assert_eq!(beside_defaults(&once, &twice, ""), None, "{}", case["id"]);
+        assert_eq!(
+            find_difference_ignoring_defaults(&once, &twice, ""),
+            None,
+            "{}",
+            case["id"]
+        );
         assert_eq!(twice, again(&twice), "{}", case["id"]);
         count += 1;
     }

@@ -17,7 +17,7 @@ const TYPES: [&str; 2] = ["m", "other"];
 const DATES: [&str; 4] = ["2027-01-01", "2027-03-10", "2027-08-01", "2028-02-01"];
 
 /// Generates a version's lifecycle fields.
-fn life(rng: &mut Rng) -> String {
+fn generate_lifecycle(rng: &mut Rng) -> String {
     let mut text = String::new();
     if rng.bool() {
         let word = rng.choice(["supported", "deprecated", "preview"]).unwrap();
@@ -36,7 +36,7 @@ fn profile(rng: &mut Rng) -> String {
                     versions:\n    - version: 1.33.2\n"
         .to_owned();
     for version in &KUBERNETES[1..] {
-        let timeline = life(rng);
+        let timeline = generate_lifecycle(rng);
         writeln!(text, "    - {{version: {version}{timeline}}}").unwrap();
     }
     text += "  machineTypes:\n";
@@ -54,7 +54,7 @@ fn profile(rng: &mut Rng) -> String {
     )
     .unwrap();
     for version in IMAGES {
-        let timeline = life(rng);
+        let timeline = generate_lifecycle(rng);
         writeln!(text, "    - {{version: {version}{timeline}}}").unwrap();
     }
     text += "  providerConfig:\n    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1\n    \
@@ -178,7 +178,7 @@ fn json(ran: &Ran) -> Value {
 }
 
 /// A window's actions, without the fields that depend on the reference time.
-fn does(window: &Value) -> Vec<[String; 5]> {
+fn list_actions(window: &Value) -> Vec<[String; 5]> {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     window["versions"]
         .as_array()
@@ -284,10 +284,14 @@ fn the_plan_matches_maintenance_on_each_date() {
                 ];
                 let then = json(&dir.run(&args));
                 let now = &then["shoots"][0]["windows"][0];
-                assert_eq!(does(now), does(window), "{entry_kind} {name} {at}\n{plan}");
+                assert_eq!(
+                    list_actions(now),
+                    list_actions(window),
+                    "{entry_kind} {name} {at}\n{plan}"
+                );
                 assert_eq!(now["fails"], window["fails"]);
                 failed += usize::from(window["fails"] == true);
-                moved += does(window)
+                moved += list_actions(window)
                     .iter()
                     .filter(|action| !action[3].is_empty())
                     .count();
@@ -301,7 +305,9 @@ fn the_plan_matches_maintenance_on_each_date() {
                         }
                     });
                     let without = json(&dir.run(&args));
-                    differ += usize::from(does(&without["shoots"][0]["windows"][0]) != does(now));
+                    differ += usize::from(
+                        list_actions(&without["shoots"][0]["windows"][0]) != list_actions(now),
+                    );
                 }
                 windows += 1;
                 shoot.apply(window);

@@ -16,7 +16,7 @@ const STRICT: &[&str] = &[
     "ironcore-metal",
 ];
 
-fn why(provider: &str, part: &str, webhook: Webhook) -> Option<Undecodable> {
+fn find_decode_error(provider: &str, part: &str, webhook: Webhook) -> Option<Undecodable> {
     undecodable(
         provider,
         &format!(
@@ -55,7 +55,7 @@ fn non_string_headers_are_invalid() {
         for text in texts {
             for webhook in [Webhook::Validator, Webhook::Mutator, Webhook::Controller] {
                 assert_eq!(
-                    why(provider, text, webhook),
+                    find_decode_error(provider, text, webhook),
                     Some(Undecodable::Value),
                     "{provider} {text} {webhook:?}"
                 );
@@ -70,20 +70,20 @@ fn miscased_header_keys_are_recognised_but_reported_as_unknown() {
         for webhook in [Webhook::Validator, Webhook::Mutator, Webhook::Controller] {
             let text = "{apiVersion: GROUP/v1alpha1, KIND: CloudProfileConfig}";
             assert_eq!(
-                why(provider, text, webhook),
+                find_decode_error(provider, text, webhook),
                 unknown(&["KIND"]),
                 "{provider} {webhook:?}"
             );
             let text = "{aPIversion: GROUP/v1alpha1, \u{212a}ind: CloudProfileConfig}";
             assert_eq!(
-                why(provider, text, webhook),
+                find_decode_error(provider, text, webhook),
                 unknown(&["aPIversion", "\u{212a}ind"]),
                 "{provider} {webhook:?}"
             );
         }
         // The last matching key wins, and its value is checked before unknown fields.
         assert_eq!(
-            why(
+            find_decode_error(
                 provider,
                 "{apiVersion: GROUP/v1alpha1, KIND: x, kind: CloudProfileConfig}",
                 Webhook::Validator
@@ -91,7 +91,7 @@ fn miscased_header_keys_are_recognised_but_reported_as_unknown() {
             unknown(&["KIND"])
         );
         assert_eq!(
-            why(
+            find_decode_error(
                 provider,
                 "{apiVersion: GROUP/v1alpha1, Kind: x}",
                 Webhook::Validator
@@ -107,50 +107,54 @@ fn an_empty_api_version_is_filled_in_where_a_type_is_expected() {
         for version in ["\"\"", "/", "GROUP/", "null"] {
             let text = format!("{{apiVersion: {version}, kind: CloudProfileConfig}}");
             assert_eq!(
-                why(provider, &text, Webhook::Validator),
+                find_decode_error(provider, &text, Webhook::Validator),
                 Some(Undecodable::Kind),
                 "{provider} {version}"
             );
             assert_eq!(
-                why(provider, &text, Webhook::Mutator),
+                find_decode_error(provider, &text, Webhook::Mutator),
                 None,
                 "{provider} {version}"
             );
             assert_eq!(
-                why(provider, &text, Webhook::Controller),
+                find_decode_error(provider, &text, Webhook::Controller),
                 None,
                 "{provider} {version}"
             );
             let text =
                 format!("{{apiVersion: {version}, kind: CloudProfileConfig, machineImages: []}}");
             assert_eq!(
-                why(provider, &text, Webhook::Mutator),
+                find_decode_error(provider, &text, Webhook::Mutator),
                 None,
                 "{provider} {version}"
             );
             // Controllers expect the internal type, whose fields no profile has.
             assert_eq!(
-                why(provider, &text, Webhook::Controller),
+                find_decode_error(provider, &text, Webhook::Controller),
                 unknown(&["machineImages"]),
                 "{provider} {version}"
             );
         }
         let text = "{apiVersion: GROUP/v1alpha1, machineImages: []}";
-        assert_eq!(why(provider, text, Webhook::Controller), None, "{provider}");
+        assert_eq!(
+            find_decode_error(provider, text, Webhook::Controller),
+            None,
+            "{provider}"
+        );
         for version in ["other/", "v1alpha1", "GROUP/v1beta1", "other/v1alpha1"] {
             for webhook in [Webhook::Validator, Webhook::Mutator, Webhook::Controller] {
                 let text = format!(
                     "{{apiVersion: {version}, kind: CloudProfileConfig, machineImages: []}}"
                 );
                 assert_eq!(
-                    why(provider, &text, webhook),
+                    find_decode_error(provider, &text, webhook),
                     Some(Undecodable::Kind),
                     "{provider} {version} {webhook:?}"
                 );
             }
         }
         assert_eq!(
-            why(
+            find_decode_error(
                 provider,
                 "{apiVersion: GROUP/__internal, kind: CloudProfileConfig}",
                 Webhook::Validator
@@ -170,24 +174,24 @@ fn another_kind_has_fields_of_its_own() {
         for other in others {
             let text = format!("{{apiVersion: {other}, regions: [], count: 1}}");
             assert_eq!(
-                why(provider, &text, Webhook::Validator),
+                find_decode_error(provider, &text, Webhook::Validator),
                 unknown(&["regions", "count"]),
                 "{provider} {other}"
             );
             assert_eq!(
-                why(provider, &text, Webhook::Mutator),
+                find_decode_error(provider, &text, Webhook::Mutator),
                 Some(Undecodable::Kind),
                 "{provider} {other}"
             );
             let text = format!("{{apiVersion: {other}}}");
             assert_eq!(
-                why(provider, &text, Webhook::Validator),
+                find_decode_error(provider, &text, Webhook::Validator),
                 Some(Undecodable::Kind),
                 "{provider} {other}"
             );
         }
         assert_eq!(
-            why(
+            find_decode_error(
                 provider,
                 "{apiVersion: GROUP/v1alpha1, kind: Nothing, foo: 1}",
                 Webhook::Validator

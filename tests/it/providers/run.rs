@@ -33,7 +33,7 @@ pub struct Child<'t> {
     pub written: &'t CloudProfile<'t>,
     pub part: Option<&'t ProviderConfigSection<'t>>,
     pub parent: &'t ParentProfile<'t>,
-    pub of_parent: Option<&'t ProviderConfigSection<'t>>,
+    pub parent_section: Option<&'t ProviderConfigSection<'t>>,
 }
 
 /// Calls `check` with a CloudProfile. `core` is the content of `spec`, and `config` that of
@@ -110,7 +110,7 @@ pub fn on_child<R>(
         written,
         part: part.as_ref(),
         parent: &parent,
-        of_parent: parent_part.as_ref(),
+        parent_section: parent_part.as_ref(),
     })
 }
 
@@ -226,7 +226,7 @@ pub fn merged(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
 #[track_caller]
 pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
     on_child(provider, core, config, |child| {
-        let (parent_part, part) = (child.of_parent.unwrap(), child.part.unwrap());
+        let (parent_part, part) = (child.parent_section.unwrap(), child.part.unwrap());
         let merged =
             child
                 .provider

@@ -16,14 +16,14 @@ use crate::common::{recorded, root};
 struct Example {
     page: String,
     sources: Sources,
-    judged: Vec<FileId>,
+    inputs: Vec<FileId>,
     context: Vec<FileId>,
     old: Vec<FileId>,
     settings: Settings,
 }
 
 impl Example {
-    fn judge(&self, sources: &Sources) -> Vec<Finding> {
+    fn lint(&self, sources: &Sources) -> Vec<Finding> {
         let inputs = |files: &[FileId]| {
             files
                 .iter()
@@ -35,7 +35,7 @@ impl Example {
         };
         let mut found = lint_with_context(
             sources,
-            &inputs(&self.judged),
+            &inputs(&self.inputs),
             &inputs(&self.context),
             &inputs(&self.old),
             &self.settings,
@@ -94,7 +94,7 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
     let mut example = Example {
         page: page.to_owned(),
         sources: Sources::default(),
-        judged: Vec::new(),
+        inputs: Vec::new(),
         context: Vec::new(),
         old: Vec::new(),
         settings: Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap()),
@@ -129,7 +129,7 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
                 continue;
             }
             option if option.starts_with('-') => return None,
-            _ => &mut example.judged,
+            _ => &mut example.inputs,
         };
         list.push(
             example
@@ -145,7 +145,7 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
 
 /// Recorded CloudProfiles that were changed at random.
 fn mutated() -> impl Iterator<Item = Example> {
-    recorded::part("mutated/cloudprofile")
+    recorded::sample_cases("mutated/cloudprofile")
         .into_iter()
         .map(|case| {
             let mut sources = Sources::default();
@@ -156,7 +156,7 @@ fn mutated() -> impl Iterator<Item = Example> {
             Example {
                 page: case["id"].as_str().unwrap().to_owned(),
                 sources,
-                judged: validated,
+                inputs: validated,
                 context: Vec::new(),
                 old: Vec::new(),
                 settings,
@@ -431,7 +431,7 @@ fn key(finding: &Finding) -> (&'static str, String) {
 }
 
 /// The distinct rules of the findings that have no cause.
-fn told(found: &[Finding]) -> Vec<&'static str> {
+fn root_cause_rules(found: &[Finding]) -> Vec<&'static str> {
     let rules: BTreeSet<&str> = found
         .iter()
         .filter(|finding| finding.cause.is_none())
@@ -462,8 +462,8 @@ fn one_mistake_is_one_error() {
     let (mut cases, mut several) = (0, 0);
     let mut unknown: BTreeMap<Vec<&str>, Vec<String>> = BTreeMap::new();
     for example in examples(true) {
-        let before: BTreeSet<_> = example.judge(&example.sources).iter().map(key).collect();
-        for file in &example.judged {
+        let before: BTreeSet<_> = example.lint(&example.sources).iter().map(key).collect();
+        for file in &example.inputs {
             let text = example.sources.get(*file).text().to_owned();
             let documents = cpcap::base::yaml::read(&text);
             let objects: Vec<Value> = documents
@@ -485,14 +485,14 @@ fn one_mistake_is_one_error() {
                         .collect();
                     let mut sources = example.sources.clone();
                     sources.replace(*file, texts.join("\n---\n"));
-                    let mut found = example.judge(&sources);
+                    let mut found = example.lint(&sources);
                     // Copies are paired by content, so a damaged copy also loses its pair.
                     found.retain(|finding| {
                         finding.subject.document == at
                             && finding.rule != "change/ambiguous-object"
                             && !before.contains(&key(finding))
                     });
-                    let rules = told(&found);
+                    let rules = root_cause_rules(&found);
                     cases += 1;
                     several += usize::from(found.len() > 1);
                     let may_repeat =
@@ -525,9 +525,9 @@ fn one_mistake_is_one_error() {
 fn findings_that_a_fix_removes_follow_from_its_own() {
     let (mut fixes, mut unknown) = (0, Vec::new());
     for example in examples(false).into_iter().chain(mutated()) {
-        let before = example.judge(&example.sources);
+        let before = example.lint(&example.sources);
         for finding in &before {
-            let own = example.judged.contains(&finding.place.file);
+            let own = example.inputs.contains(&finding.place.file);
             let Some(fix) = finding.fix.as_ref().filter(|_| own) else {
                 continue;
             };
@@ -539,10 +539,17 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
             }
             let mut sources = example.sources.clone();
             sources.replace(finding.place.file, text);
-            let mut left: Vec<_> = example.judge(&sources).iter().map(said).collect();
+            let mut left: Vec<_> = example
+                .lint(&sources)
+                .iter()
+                .map(rule_and_message)
+                .collect();
             fixes += 1;
             for other in before.iter().filter(|other| other.rule != finding.rule) {
-                match left.iter().position(|left| *left == said(other)) {
+                match left
+                    .iter()
+                    .position(|left| *left == rule_and_message(other))
+                {
                     Some(at) => drop(left.swap_remove(at)),
                     None if other.cause.is_some() || other.follows => {}
                     // Fixing a consequence may also fix its cause.
@@ -566,7 +573,7 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
     assert!(fixes > 20);
 }
 
-fn said(finding: &Finding) -> (&'static str, String) {
+fn rule_and_message(finding: &Finding) -> (&'static str, String) {
     (finding.rule, finding.message.clone())
 }
 
@@ -583,9 +590,9 @@ fn line(finding: &Finding) -> String {
 fn an_unknown_field_comes_first_and_hides_nothing() {
     let (mut kept, mut wrong) = (0, Vec::new());
     for example in examples(false) {
-        let before = example.judge(&example.sources);
+        let before = example.lint(&example.sources);
         let mut sources = example.sources.clone();
-        for file in &example.judged {
+        for file in &example.inputs {
             let text = example.sources.get(*file).text().to_owned();
             let documents = cpcap::base::yaml::read(&text);
             let objects: Option<Vec<Value>> = documents
@@ -603,7 +610,7 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
                 sources.replace(*file, texts.join("\n---\n"));
             }
         }
-        let after = example.judge(&sources);
+        let after = example.lint(&sources);
         if !after.iter().any(|finding| finding.field == "nonsense") {
             continue;
         }
@@ -611,7 +618,9 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
             .iter()
             .filter(|finding| finding.stage > Some(Stage::Decoding))
         {
-            let again = after.iter().find(|other| said(other) == said(finding));
+            let again = after
+                .iter()
+                .find(|other| rule_and_message(other) == rule_and_message(finding));
             match again {
                 Some(again) if again.afterwards == finding.afterwards => kept += 1,
                 _ => wrong.push((example.page.clone(), again.is_some(), line(finding))),
@@ -625,14 +634,14 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
 /// Identifies a finding by its document, rule, field and value.
 type Key = (usize, &'static str, String, Option<String>);
 
-fn told_apart(finding: &Finding) -> Key {
+fn identify_finding(finding: &Finding) -> Key {
     let (rule, field) = key(finding);
     (finding.subject.document, rule, field, finding.value.clone())
 }
 
 /// The locations of findings, except in lists whose paths have no index. There, only the value
 /// distinguishes findings.
-fn spots(key: &BTreeSet<Key>) -> BTreeSet<(usize, &str, &str)> {
+fn finding_locations(key: &BTreeSet<Key>) -> BTreeSet<(usize, &str, &str)> {
     key.iter()
         .filter(|(_, _, field, _)| !field.ends_with("machineImages"))
         .map(|(document, rule, field, _)| (*document, *rule, field.as_str()))
@@ -656,7 +665,7 @@ fn entry(pointer: &str) -> &str {
 }
 
 /// One damage, and the findings that it leads to.
-struct Alone {
+struct SingleMistake {
     at: usize,
     damage: Damage,
     pointer: String,
@@ -664,7 +673,7 @@ struct Alone {
 }
 
 /// Samples up to three entries.
-fn some<'a>(alone: &[&'a Alone]) -> impl Iterator<Item = &'a Alone> {
+fn sample_mistakes<'a>(alone: &[&'a SingleMistake]) -> impl Iterator<Item = &'a SingleMistake> {
     let at = [0, 4, 12].map(|step| step % alone.len().max(1));
     at.into_iter().filter_map(|at| alone.get(at).copied())
 }
@@ -680,8 +689,8 @@ fn two_mistakes_do_not_hide_each_other() {
     let mut seen = BTreeSet::new();
     for example in examples(true) {
         let place = |finding: &Finding| (finding.subject.document, key(finding));
-        let before: BTreeSet<_> = example.judge(&example.sources).iter().map(place).collect();
-        for file in &example.judged {
+        let before: BTreeSet<_> = example.lint(&example.sources).iter().map(place).collect();
+        for file in &example.inputs {
             let text = example.sources.get(*file).text().to_owned();
             if !seen.insert(text.clone()) {
                 continue;
@@ -695,7 +704,7 @@ fn two_mistakes_do_not_hide_each_other() {
                 let texts: Vec<String> = objects.iter().map(written).collect();
                 let mut sources = example.sources.clone();
                 sources.replace(*file, texts.join("\n---\n"));
-                let mut found = example.judge(&sources);
+                let mut found = example.lint(&sources);
                 found.retain(|finding| !before.contains(&place(finding)));
                 found
             };
@@ -708,9 +717,9 @@ fn two_mistakes_do_not_hide_each_other() {
                         let mut objects = objects.clone();
                         apply(&mut objects[at], damage, pointer);
                         let found: BTreeSet<Key> =
-                            validate(&objects).iter().map(told_apart).collect();
+                            validate(&objects).iter().map(identify_finding).collect();
                         if !found.is_empty() {
-                            alone.push(Alone {
+                            alone.push(SingleMistake {
                                 at,
                                 damage,
                                 pointer: pointer.to_owned(),
@@ -722,16 +731,18 @@ fn two_mistakes_do_not_hide_each_other() {
             }
             for (position, one) in alone.iter().enumerate() {
                 // Some of the same object, and some of the others.
-                let (same, others): (Vec<&Alone>, Vec<&Alone>) = alone[position + 1..]
+                let (same, others): (Vec<&SingleMistake>, Vec<&SingleMistake>) = alone
+                    [position + 1..]
                     .iter()
                     .chain(&alone[..position])
                     .partition(|other| other.at == one.at);
-                for other in some(&same).chain(some(&others)) {
+                for other in sample_mistakes(&same).chain(sample_mistakes(&others)) {
                     let (a, b) = (entry(&one.pointer), entry(&other.pointer));
                     let related = one.at == other.at && (a.starts_with(b) || b.starts_with(a));
                     if related
                         || !one.found.is_disjoint(&other.found)
-                        || !spots(&one.found).is_disjoint(&spots(&other.found))
+                        || !finding_locations(&one.found)
+                            .is_disjoint(&finding_locations(&other.found))
                     {
                         continue;
                     }
@@ -752,8 +763,10 @@ fn two_mistakes_do_not_hide_each_other() {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        let (this, that) =
-                            (told_apart(finding), told_apart(cause_finding.unwrap()));
+                        let (this, that) = (
+                            identify_finding(finding),
+                            identify_finding(cause_finding.unwrap()),
+                        );
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {
                             a.contains(&this) && b.contains(&that)
                         };
@@ -800,7 +813,7 @@ fn inherited_findings_are_attributed_to_the_parent() {
     let mut example = Example {
         page: String::new(),
         sources: Sources::default(),
-        judged: Vec::new(),
+        inputs: Vec::new(),
         context: Vec::new(),
         old: Vec::new(),
         settings: Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap()),
@@ -809,7 +822,7 @@ fn inherited_findings_are_attributed_to_the_parent() {
     let children = format!("{}{}", child("a"), child("b"));
     let children_file = example.sources.add(Source::new("c.yaml", children));
     let inherited = |example: &Example| -> Vec<(bool, bool)> {
-        let found = example.judge(&example.sources);
+        let found = example.lint(&example.sources);
         let merged = found
             .iter()
             .filter(|finding| finding.field.to_string().starts_with("status."));
@@ -828,14 +841,14 @@ fn inherited_findings_are_attributed_to_the_parent() {
             })
             .collect()
     };
-    example.judged = vec![parent_file, children_file];
+    example.inputs = vec![parent_file, children_file];
     let all = inherited(&example);
     assert!(
         all.len() >= 4 && all.iter().all(|flags| *flags == (true, true)),
         "{all:?}"
     );
     // A parent that is not validated has no finding to follow from.
-    (example.judged, example.context) = (vec![children_file], vec![parent_file]);
+    (example.inputs, example.context) = (vec![children_file], vec![parent_file]);
     let all = inherited(&example);
     assert!(
         all.len() >= 4 && all.iter().all(|flags| *flags == (true, false)),

@@ -50,7 +50,7 @@ spec:
 }
 
 /// The finding's message, and whether maintenance updates the Shoot to a deprecated version.
-fn told(profile: &str, shoot: &str) -> (Option<String>, bool) {
+fn lint_and_maintain(profile: &str, shoot: &str) -> (Option<String>, bool) {
     let dir = Dir::with(&[("profile.yaml", profile), ("shoot.yaml", shoot)]);
     let args = [
         "lint",
@@ -118,7 +118,7 @@ fn incompatible_versions_are_ignored() {
                 (all, excludes, false),
                 (excludes, excludes, false),
             ] {
-                let (message, shoot_part) = told(&versions(better, worse), &shoot);
+                let (message, shoot_part) = lint_and_maintain(&versions(better, worse), &shoot);
                 assert_eq!(
                     (message.is_some(), shoot_part),
                     (moves, moves),
@@ -137,7 +137,7 @@ fn the_affected_subset_of_pools_is_named() {
          classification: deprecated, {updates}}}, {{version: 2.0.0, classification: supported}}"
     );
     let item = profile(false, &versions);
-    let (message, moves) = told(&item, &shoot("AutoInPlaceUpdate"));
+    let (message, moves) = lint_and_maintain(&item, &shoot("AutoInPlaceUpdate"));
     assert!(
         moves
             && message
@@ -145,7 +145,7 @@ fn the_affected_subset_of_pools_is_named() {
                 .is_some_and(|message| message.contains("that are updated in place")),
         "{message:?}"
     );
-    assert!(!told(&item, &shoot("AutoRollingUpdate")).1);
+    assert!(!lint_and_maintain(&item, &shoot("AutoRollingUpdate")).1);
     let two = item.replace(
         "machineTypes: [",
         "machineTypes: [{name: arm, cpu: \"2\", gpu: \"0\", memory: 8Gi, architecture: arm64}, ",
@@ -159,7 +159,7 @@ fn the_affected_subset_of_pools_is_named() {
         classification: supported, architectures: [arm64]}}"
         ),
     );
-    let (message, moves) = told(&two, &shoot("AutoRollingUpdate"));
+    let (message, moves) = lint_and_maintain(&two, &shoot("AutoRollingUpdate"));
     assert!(
         moves
             && message
@@ -253,7 +253,7 @@ fn the_update_strategy_limits_what_is_reported() {
                 "{name: linux, ",
                 &format!("{{name: linux, updateStrategy: {strategy}, "),
             );
-            let (message, shoot_part) = told(&item, &shoot("AutoRollingUpdate"));
+            let (message, shoot_part) = lint_and_maintain(&item, &shoot("AutoRollingUpdate"));
             assert_eq!(
                 (message.is_some(), shoot_part),
                 (moves, moves),

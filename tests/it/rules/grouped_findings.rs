@@ -62,7 +62,7 @@ fn copy(text: &str, n: usize) -> String {
 type Helps = BTreeMap<(String, String), usize>;
 
 /// Counts the help messages in JSON output. Identical findings count once, as in text output.
-fn of_json(text: &str) -> Helps {
+fn count_json_helps(text: &str) -> Helps {
     let report: Value = serde_json::from_str(text).unwrap();
     let mut helps = Helps::new();
     let mut last = &Value::Null;
@@ -83,7 +83,7 @@ fn squeezed(text: &str) -> String {
 
 /// Counts the help messages in text output. Also counts, per rule, the findings whose help is
 /// omitted because they follow their cause or the group has too many messages.
-fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
+fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
     let (mut helps, mut unnamed) = (Helps::new(), BTreeMap::new());
     let (mut rule, mut help) = (String::new(), String::new());
     let rule_of = |line: &str| {
@@ -179,7 +179,10 @@ fn group_help_applies_to_each_finding() {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         let json = dir.run(&[&args[..], &["--format", "json"]].concat());
         let human = run_at(dir.path(), &args, "", &[], Some(10_000));
-        let (expected, (output, mut unnamed)) = (of_json(&json.stdout), of_human(&human.stdout));
+        let (expected, (output, mut unnamed)) = (
+            count_json_helps(&json.stdout),
+            count_text_helps(&human.stdout),
+        );
         groups += human.stdout.matches(" more like this").count();
         several +=
             human.stdout.matches("help: ").count() - human.stdout.matches("\n  help: ").count();

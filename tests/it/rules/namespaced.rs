@@ -272,7 +272,12 @@ fn entries_are_compared_as_the_server_stores_them() {
 }
 
 /// The API server errors for a child, as an update of `old` if given.
-fn refusals(parent: &str, old: Option<&str>, child: &str, operation: &[&str]) -> Vec<String> {
+fn list_rejections(
+    parent: &str,
+    old: Option<&str>,
+    child: &str,
+    operation: &[&str],
+) -> Vec<String> {
     let dir = Dir::with(&[
         ("parent.yaml", parent),
         ("child.yaml", child),
@@ -313,9 +318,13 @@ fn a_namespace_is_a_label() {
     ] {
         let child = CHILD.replace("namespace: garden", &format!("namespace: {namespace}"));
         let errors = vec!["metadata/malformed-namespace metadata.namespace"; faults];
-        assert_eq!(refusals(PARENT, None, &child, &[]), errors, "{namespace}");
         assert_eq!(
-            refusals(PARENT, Some(&child), &child, &[]),
+            list_rejections(PARENT, None, &child, &[]),
+            errors,
+            "{namespace}"
+        );
+        assert_eq!(
+            list_rejections(PARENT, Some(&child), &child, &[]),
             errors,
             "{namespace}"
         );
@@ -355,7 +364,7 @@ fn an_update_cannot_begin_a_deletion() {
         ),
     ];
     for (old, new, errors) in table {
-        let mut found = refusals(PARENT, Some(&with(old)), &with(&new), &[]);
+        let mut found = list_rejections(PARENT, Some(&with(old)), &with(&new), &[]);
         found.sort_unstable_by(|a, b| b.cmp(a));
         assert_eq!(found, errors, "{old} {new}");
     }
@@ -397,7 +406,7 @@ fn equal_values_in_a_different_notation_are_a_change() {
     ];
     for (old, new) in same {
         assert_eq!(
-            refusals(PARENT, Some(&machine(old)), &machine(new), &[]),
+            list_rejections(PARENT, Some(&machine(old)), &machine(new), &[]),
             Vec::<String>::new(),
             "{old} {new}"
         );
@@ -423,7 +432,7 @@ fn equal_values_in_a_different_notation_are_a_change() {
         ),
     ];
     for (old, new) in changed {
-        let errors = refusals(PARENT, Some(&machine(old)), &machine(new), &[]);
+        let errors = list_rejections(PARENT, Some(&machine(old)), &machine(new), &[]);
         let expected = "lifecycle/expiring-latest-version \
             status.cloudProfileSpec.kubernetes.versions[].expirationDate";
         assert!(
@@ -434,10 +443,10 @@ fn equal_values_in_a_different_notation_are_a_change() {
     // A fraction of a second is a change too.
     let fraction = child("").replace("00:00:00Z", "00:00:00.5Z");
     assert_eq!(
-        refusals(PARENT, Some(&fraction), &fraction, &[]),
+        list_rejections(PARENT, Some(&fraction), &fraction, &[]),
         Vec::<String>::new()
     );
-    assert!(!refusals(PARENT, Some(&child("")), &fraction, &[]).is_empty());
+    assert!(!list_rejections(PARENT, Some(&child("")), &fraction, &[]).is_empty());
 }
 
 #[test]
@@ -451,24 +460,24 @@ fn an_image_without_content_is_dropped() {
         ", updateStrategy: null, versions: null",
     ] {
         assert_eq!(
-            refusals(PARENT, None, &image(fields), &[]),
+            list_rejections(PARENT, None, &image(fields), &[]),
             Vec::<String>::new(),
             "{fields}"
         );
         assert_eq!(
-            refusals(PARENT, Some(CHILD), &image(fields), &[]),
+            list_rejections(PARENT, Some(CHILD), &image(fields), &[]),
             Vec::<String>::new(),
             "{fields}"
         );
     }
     let emptied = image(&format!(", updateStrategy: \"\", {expired}"));
     assert_eq!(
-        refusals(PARENT, None, &emptied, &["--operation", "create"]),
+        list_rejections(PARENT, None, &emptied, &["--operation", "create"]),
         Vec::<String>::new()
     );
     for strategy in ["minor", "sideways"] {
         assert!(
-            !refusals(
+            !list_rejections(
                 PARENT,
                 None,
                 &image(&format!(", updateStrategy: {strategy}")),
@@ -512,22 +521,22 @@ fn an_inactive_version_is_an_error_only_if_already_stored() {
     ];
     for (child, rule) in &table {
         assert_eq!(
-            refusals(PARENT, None, child, &[]),
+            list_rejections(PARENT, None, child, &[]),
             Vec::<String>::new(),
             "{rule}"
         );
         assert_eq!(
-            refusals(PARENT, None, child, &["--operation", "create"]),
+            list_rejections(PARENT, None, child, &["--operation", "create"]),
             Vec::<String>::new(),
             "{rule}"
         );
         assert_eq!(
-            refusals(PARENT, Some(CHILD), child, &[]),
+            list_rejections(PARENT, Some(CHILD), child, &[]),
             Vec::<String>::new(),
             "{rule}"
         );
         let changed = format!("{child}  limits: {{maxNodesTotal: 5}}\n");
-        let stored = refusals(PARENT, Some(child), &changed, &[]);
+        let stored = list_rejections(PARENT, Some(child), &changed, &[]);
         assert!(
             stored.iter().any(|error| error.starts_with(rule)),
             "{rule}: {stored:?}"
@@ -541,10 +550,10 @@ fn an_inactive_version_is_an_error_only_if_already_stored() {
     );
     let errors =
         ["namespaced/missing-expiration-date spec.machineImages[0].versions[0].expirationDate"];
-    assert_eq!(refusals(PARENT, None, &both, &[]), errors);
+    assert_eq!(list_rejections(PARENT, None, &both, &[]), errors);
 }
 
-fn said(parent: &str, child: &str, rule: &str) -> usize {
+fn count_findings(parent: &str, child: &str, rule: &str) -> usize {
     let dir = Dir::with(&[("parent.yaml", parent), ("child.yaml", child)]);
     findings(&dir, &["parent.yaml", "child.yaml"])
         .iter()
@@ -565,7 +574,7 @@ fn ca_bundles_joined_without_a_newline_are_reported() {
             .run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"])
             .stdout
             .contains("has no trailing newline");
-        let found = said(&parent, &child, "namespaced/torn-ca-bundle") == 1;
+        let found = count_findings(&parent, &child, "namespaced/torn-ca-bundle") == 1;
         assert_eq!(shown, found, "{parent}{child}");
         found
     };
@@ -611,7 +620,7 @@ fn images_that_differ_by_case_only_are_found() {
         (&["linux", "linux"], 0),
     ] {
         assert_eq!(
-            said(&profile(names), CHILD, "design/image-names-in-other-case"),
+            count_findings(&profile(names), CHILD, "design/image-names-in-other-case"),
             count,
             "{names:?}"
         );
@@ -623,14 +632,14 @@ fn images_that_differ_by_case_only_are_found() {
         (&["Linux", "LINUX"], 2),
     ] {
         assert_eq!(
-            said(PARENT, &child(names), "namespaced/image-name-in-other-case"),
+            count_findings(PARENT, &child(names), "namespaced/image-name-in-other-case"),
             count,
             "{names:?}"
         );
     }
     // There is no finding if the parent has both spellings.
     assert_eq!(
-        said(
+        count_findings(
             &profile(&["linux", "Linux"]),
             &child(&["linux", "Linux"]),
             "namespaced/image-name-in-other-case"
@@ -677,13 +686,16 @@ fn types_that_are_available_nowhere_are_found() {
     ];
     for (regions, count) in table {
         assert_eq!(
-            said(&profile(&regions), CHILD, "design/type-available-nowhere"),
+            count_findings(&profile(&regions), CHILD, "design/type-available-nowhere"),
             count,
             "{regions}"
         );
     }
     let hidden = profile(&one(machine)).replace("memory: 8Gi}", "memory: 8Gi, usable: false}");
-    assert_eq!(said(&hidden, CHILD, "design/type-available-nowhere"), 0);
+    assert_eq!(
+        count_findings(&hidden, CHILD, "design/type-available-nowhere"),
+        0
+    );
     // Entries that the child adds are reported only for the child.
     let own = format!(
         "{CHILD}  machineTypes: [{{name: other, cpu: 1, gpu: 0, memory: 1Gi}}]\n  volumeTypes: \
@@ -708,7 +720,7 @@ fn types_that_are_available_nowhere_are_found() {
         (one(machine), 2),
     ] {
         assert_eq!(
-            said(&profile(&regions), &own, "design/type-available-nowhere"),
+            count_findings(&profile(&regions), &own, "design/type-available-nowhere"),
             count,
             "{regions}"
         );
@@ -739,7 +751,7 @@ fn incomplete_legacy_architectures_are_reported() {
         (", architectures: [arm64]", "{architecture: [amd64]}", 0),
     ] {
         assert_eq!(
-            said(
+            count_findings(
                 &profile(architectures, flavors),
                 CHILD,
                 "capability/incomplete-architectures"
@@ -755,7 +767,7 @@ fn incomplete_legacy_architectures_are_reported() {
                  capabilityFlavors: [{flavors}]}}]}}]\n"
             );
             assert_eq!(
-                said(
+                count_findings(
                     &profile("", both),
                     &child,
                     "capability/incomplete-architectures"

@@ -110,14 +110,16 @@ fn the_language_server_uses_the_configured_release() {
         let dir = Dir::with(&[(".cpcap.yaml", &format!("gardener-version: v{version}"))]);
         let mut client = crate::lsp::client::Client::new(dir.path(), &json!({}));
         client.open(&dir.path().join("unsaved.json"), &profile);
-        let published = client.hear("textDocument/publishDiagnostics").to_string();
+        let published = client
+            .wait_for_notification("textDocument/publishDiagnostics")
+            .to_string();
         assert_eq!(
             published.contains("requires Gardener 1.150 or later"),
             is_reported,
             "{published}"
         );
-        client.ask("shutdown", &Value::Null);
-        client.tell("exit", &Value::Null);
+        client.call("shutdown", &Value::Null);
+        client.notify("exit", &Value::Null);
         assert!(client.end().success());
     }
 }

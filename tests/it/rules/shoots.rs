@@ -82,7 +82,7 @@ impl Run {
     }
 
     /// A Shoot with the profile as context.
-    fn of(shoot: &str) -> Self {
+    fn for_shoot(shoot: &str) -> Self {
         Self::new(
             &[("profile.yaml", PROFILE), ("shoot.yaml", shoot)],
             &["--with", "profile.yaml", "shoot.yaml"],
@@ -129,7 +129,7 @@ impl Run {
 
 #[test]
 fn an_omitted_architecture_is_inferred_from_the_machine_type() {
-    let run = Run::of(&shoot("1.33.1", "type: arm", ""));
+    let run = Run::for_shoot(&shoot("1.33.1", "type: arm", ""));
     assert_eq!(run.rules(), ["shoot/inferred-architecture"]);
     let text = run.text("shoot/inferred-architecture");
     assert!(
@@ -137,12 +137,12 @@ fn an_omitted_architecture_is_inferred_from_the_machine_type() {
         "{text}"
     );
     assert!(
-        Run::of(&shoot("1.33.1", "type: arm, architecture: arm64", ""))
+        Run::for_shoot(&shoot("1.33.1", "type: arm, architecture: arm64", ""))
             .rules()
             .is_empty()
     );
     assert!(
-        Run::of(&shoot("1.33.1", "type: small", ""))
+        Run::for_shoot(&shoot("1.33.1", "type: small", ""))
             .rules()
             .is_empty(),
         "amd64 is what it always was"
@@ -153,12 +153,12 @@ fn an_omitted_architecture_is_inferred_from_the_machine_type() {
 fn the_default_image_version_is_never_a_preview() {
     // The newest non-preview version is 1592.9.0, which is valid.
     assert!(
-        Run::of(&shoot("1.33.1", "type: small", ""))
+        Run::for_shoot(&shoot("1.33.1", "type: small", ""))
             .rules()
             .is_empty()
     );
     assert!(
-        Run::of(&shoot(
+        Run::for_shoot(&shoot(
             "1.33.1",
             "type: small, image: {name: linux, version: 1600.1.0}",
             ""
@@ -166,7 +166,7 @@ fn the_default_image_version_is_never_a_preview() {
         .rules()
         .is_empty()
     );
-    let run = Run::of(&shoot(
+    let run = Run::for_shoot(&shoot(
         "1.33.1",
         "type: small, image: {name: linux, version: \"1600\"}",
         "",
@@ -205,7 +205,7 @@ fn a_deprecated_default_image_is_a_last_resort() {
 
 #[test]
 fn an_expired_default_image_is_selected_and_then_rejected() {
-    let run = Run::of(&shoot(
+    let run = Run::for_shoot(&shoot(
         "1.33.1",
         "type: small, image: {name: linux, version: v7}",
         "",
@@ -223,7 +223,7 @@ fn an_expired_default_image_is_selected_and_then_rejected() {
 #[test]
 fn an_exact_version_wins_over_a_prefix_match() {
     for prefix in ["1592", "1592.9", "v1592", ""] {
-        let run = Run::of(&shoot(
+        let run = Run::for_shoot(&shoot(
             "1.33.1",
             &format!("type: small, image: {{name: linux, version: \"{prefix}\"}}"),
             "",
@@ -259,10 +259,10 @@ fn an_exact_version_wins_over_a_prefix_match() {
 fn an_unsatisfied_kubelet_constraint_is_reported() {
     let machine = "type: small, image: {name: linux, version: 1443.3.0}";
     assert_eq!(
-        Run::of(&shoot("1.32.5", machine, "")).rules(),
+        Run::for_shoot(&shoot("1.32.5", machine, "")).rules(),
         ["shoot/upgrade-blocker"]
     );
-    let run = Run::of(&shoot("1.33.1", machine, ""));
+    let run = Run::for_shoot(&shoot("1.33.1", machine, ""));
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
     let text = run.text("shoot/unmet-kubelet-constraint");
     assert!(
@@ -286,7 +286,7 @@ fn a_kubernetes_upgrade_rechecks_the_kubelet_constraint() {
 
 #[test]
 fn an_unavailable_machine_type_lists_the_zones() {
-    let run = Run::of(&shoot("1.33.1", "type: small", ", zones: [a, b, c]"));
+    let run = Run::for_shoot(&shoot("1.33.1", "type: small", ", zones: [a, b, c]"));
     assert_eq!(run.rules(), ["shoot/unfit-machine-type"]);
     let finding = run.finding("shoot/unfit-machine-type");
     assert!(
@@ -309,7 +309,7 @@ fn an_unavailable_machine_type_lists_the_zones() {
 
 #[test]
 fn error_lists_name_only_valid_values_of_the_same_image() {
-    let run = Run::of(&shoot(
+    let run = Run::for_shoot(&shoot(
         "1.33.1",
         "type: arm, architecture: arm64, image: {name: linux, version: 1592.7.0}",
         "",
@@ -322,7 +322,7 @@ fn error_lists_name_only_valid_values_of_the_same_image() {
         !text.contains("7.1.0") && !text.contains("1443") && !text.contains("2.0.0"),
         "expired, of another architecture, of another image: {text}"
     );
-    let run = Run::of(&shoot("1.33.1", "type: smal", ", zones: [a]"));
+    let run = Run::for_shoot(&shoot("1.33.1", "type: smal", ", zones: [a]"));
     let text = run.text("shoot/unknown-machine-type");
     assert!(
         text.contains("did you mean `small`?") && !text.contains("`arm`"),
@@ -338,7 +338,7 @@ fn cloud_profile_name_and_cloud_profile_together() {
     };
     let deprecated = ["shoot/deprecated-setting", "shoot/upgrade-blocker"];
     assert_eq!(
-        Run::of(&both("1.33.1")).rules(),
+        Run::for_shoot(&both("1.33.1")).rules(),
         deprecated,
         "stored Shoots have both"
     );
@@ -353,15 +353,15 @@ fn cloud_profile_name_and_cloud_profile_together() {
     );
     // The rules change with the Shoot's Kubernetes version.
     assert_eq!(
-        Run::of(&both("1.34.0")).rules(),
+        Run::for_shoot(&both("1.34.0")).rules(),
         ["shoot/retired-profile-name"]
     );
     let alone = |kubernetes: &str| {
         both(kubernetes).replace("  cloudProfile: {kind: CloudProfile, name: example}\n", "")
     };
-    assert_eq!(Run::of(&alone("1.33.1")).rules(), deprecated);
+    assert_eq!(Run::for_shoot(&alone("1.33.1")).rules(), deprecated);
     assert!(
-        Run::of(&alone("1.34.0"))
+        Run::for_shoot(&alone("1.34.0"))
             .rules()
             .contains(&"shoot/retired-profile-name")
     );
@@ -381,10 +381,10 @@ fn only_the_sum_of_minimums_counts_against_max_nodes_total() {
         )
     };
     assert!(
-        Run::of(&pool(10)).rules().is_empty(),
+        Run::for_shoot(&pool(10)).rules().is_empty(),
         "a maximum may exceed it"
     );
-    let run = Run::of(&pool(11));
+    let run = Run::for_shoot(&pool(11));
     assert_eq!(run.rules(), ["shoot/node-limit-exceeded"]);
     assert!(
         run.text("shoot/node-limit-exceeded")
@@ -482,7 +482,7 @@ fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
 #[test]
 fn a_similarly_named_profile_is_suggested() {
     let text = shoot("1.33.1", "type: small", "");
-    let typo = Run::of(&text.replace("name: example}", "name: exmaple}"));
+    let typo = Run::for_shoot(&text.replace("name: example}", "name: exmaple}"));
     assert!(
         typo.text("shoot/unknown-profile")
             .contains("did you mean `example`? add the CloudProfile"),
@@ -539,7 +539,7 @@ fn an_unknown_image_name_is_reported() {
 fn mutator_errors_come_first() {
     let text =
         shoot("1.33.1", "type: small, image: {name: nope}", "").replace("minimum: 1", "minimum: 7");
-    let run = Run::of(&text);
+    let run = Run::for_shoot(&text);
     assert_eq!(
         run.rules(),
         ["shoot/bad-node-count", "shoot/no-default-image"]
@@ -553,7 +553,7 @@ fn admission_is_checked_even_if_static_validation_fails() {
     let text = shoot("1.33.1", "type: nope, architecture: amd64", "")
         .replace("minimum: 1", "minimum: 7")
         .replace("europe", "asia");
-    let run = Run::of(&text);
+    let run = Run::for_shoot(&text);
     let mut rules = run.rules();
     rules.sort_unstable();
     assert_eq!(
@@ -570,7 +570,7 @@ fn admission_is_checked_even_if_static_validation_fails() {
 fn an_update_may_keep_an_image_version_that_a_create_rejects() {
     let machine = "type: small, image: {name: linux, version: 7.1.0}";
     assert_eq!(
-        Run::of(&shoot("1.33.1", machine, "")).rules(),
+        Run::for_shoot(&shoot("1.33.1", machine, "")).rules(),
         ["shoot/unfit-image-version"]
     );
     assert_eq!(
@@ -638,7 +638,7 @@ fn parallel_and_sequential_validation_agree() {
     let many: String = (0..300)
         .map(|n| format!("---\n{}", one.replace("name: mine", &format!("name: s{n}"))))
         .collect();
-    let run = Run::of(&many);
+    let run = Run::for_shoot(&many);
     assert_eq!(run.findings.len(), 300);
     let names: Vec<String> = run
         .findings
@@ -678,7 +678,7 @@ const AMIS: &str = "{version: 2.0.0, regions: [{name: eu, ami: ami-1}]}, \
     {version: 1.0.0, regions: [{name: eu, ami: ami-2}, {name: us, ami: ami-3}]}";
 
 /// A Shoot of `provided`, whose pool has a machine type and an image version.
-fn of_provider(provider: &str, region: &str, machine_type: &str, version: &str) -> String {
+fn provider_shoot(provider: &str, region: &str, machine_type: &str, version: &str) -> String {
     let image = if version.is_empty() {
         String::new()
     } else {
@@ -715,7 +715,7 @@ fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
     let profile = provided("aws", AMIS);
     let lint =
         |old: Option<&str>, shoot: &str, args: &[&str]| with_profile(&profile, old, shoot, args);
-    let shoot = of_provider("aws", "us", "small", "2.0.0");
+    let shoot = provider_shoot("aws", "us", "small", "2.0.0");
     // On create, and on every update, whatever it changes.
     for run in [lint(None, &shoot, &[]), lint(Some(&shoot), &shoot, &[])] {
         assert_eq!(run.rules(), ["shoot/no-artifact"]);
@@ -741,12 +741,12 @@ fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
     }
     // A defaulted version needs an AMI too.
     assert_eq!(
-        lint(None, &of_provider("aws", "us", "small", ""), &[]).rules(),
+        lint(None, &provider_shoot("aws", "us", "small", ""), &[]).rules(),
         ["shoot/no-artifact"]
     );
     for (region, version) in [("eu", "2.0.0"), ("us", "1.0.0")] {
         assert!(
-            lint(None, &of_provider("aws", region, "small", version), &[])
+            lint(None, &provider_shoot("aws", region, "small", version), &[])
                 .rules()
                 .is_empty(),
             "{region} {version}"
@@ -770,7 +770,7 @@ fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
 
 #[test]
 fn the_aws_webhook_rejects_a_removed_machine_type_that_admission_allows() {
-    let shoot = of_provider("aws", "eu", "gone", "2.0.0")
+    let shoot = provider_shoot("aws", "eu", "gone", "2.0.0")
         .replace("type: gone", "type: gone, architecture: amd64");
     let run = with_profile(
         &provided("aws", AMIS),
@@ -792,9 +792,9 @@ fn the_aws_webhook_rejects_a_removed_machine_type_that_admission_allows() {
 fn a_rejected_pool_has_no_provider_image_finding() {
     let profile = provided("aws", AMIS);
     for shoot in [
-        of_provider("aws", "us", "gone", "2.0.0"),
-        of_provider("aws", "us", "small", "3.0.0"),
-        of_provider("aws", "asia", "small", "2.0.0"),
+        provider_shoot("aws", "us", "gone", "2.0.0"),
+        provider_shoot("aws", "us", "small", "3.0.0"),
+        provider_shoot("aws", "asia", "small", "2.0.0"),
     ] {
         let run = with_profile(&profile, None, &shoot, &[]);
         assert!(
@@ -819,7 +819,7 @@ fn the_webhook_ignores_artifacts_without_architecture() {
     let run = with_profile(
         &profile,
         None,
-        &of_provider("aws", "us", "small", "2.0.0"),
+        &provider_shoot("aws", "us", "small", "2.0.0"),
         &["--select=shoot/no-artifact"],
     );
     let found = run.finding("shoot/no-artifact");
@@ -834,7 +834,7 @@ fn a_missing_image_is_a_warning_for_other_providers() {
     let ids = "{version: 2.0.0, regions: [{name: eu, id: one}]}, \
         {version: 1.0.0, regions: [{name: us, id: two}]}";
     let profile = provided("alicloud", ids);
-    let shoot = of_provider("alicloud", "us", "small", "2.0.0");
+    let shoot = provider_shoot("alicloud", "us", "small", "2.0.0");
     let run = with_profile(&profile, None, &shoot, &[]);
     let found = run.finding("shoot/no-artifact");
     assert_eq!(
@@ -852,7 +852,7 @@ fn a_missing_image_is_a_warning_for_other_providers() {
             .rules()
             .contains(&"shoot/no-artifact")
     );
-    let older = of_provider("alicloud", "us", "small", "1.0.0");
+    let older = provider_shoot("alicloud", "us", "small", "1.0.0");
     assert!(
         with_profile(&profile, Some(&older), &shoot, &[])
             .rules()

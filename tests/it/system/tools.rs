@@ -6,7 +6,7 @@ use std::process::{Command, Output};
 use crate::common::{Dir, root};
 use crate::properties::corpus::targets::TARGETS;
 
-fn ran(script: &Path, args: &[&str]) -> (Option<i32>, String) {
+fn run_script(script: &Path, args: &[&str]) -> (Option<i32>, String) {
     let Output { status, stderr, .. } = Command::new(script).args(args).output().unwrap();
     (status.code(), String::from_utf8(stderr).unwrap())
 }
@@ -18,7 +18,7 @@ fn scripts_print_usage_for_missing_arguments() {
         ("fuzz/coverage/run", &["no-such-target"]),
         ("tools/reproducible", &["--keep"]),
     ] {
-        let (code, output) = ran(&root().join(script), args);
+        let (code, output) = run_script(&root().join(script), args);
         assert!(
             code.is_some_and(|code| code > 0),
             "{script} {args:?}: {output}"
@@ -29,7 +29,7 @@ fn scripts_print_usage_for_missing_arguments() {
             "{script} {args:?}: {output}"
         );
     }
-    let (_, output) = ran(&root().join("fuzz/coverage/run"), &[]);
+    let (_, output) = run_script(&root().join("fuzz/coverage/run"), &[]);
     let (_, listed) = output.trim_end().rsplit_once(": ").unwrap();
     let names: Vec<_> = TARGETS.iter().map(|target| target.name).collect();
     assert_eq!(listed.split(' ').collect::<Vec<_>>(), names);

@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, refused};
+use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, find_impacts, find_rejections, json};
 use crate::common::{Dir, formats_but};
 use serde_json::{Value, json};
 
@@ -382,12 +382,12 @@ fn a_removed_override_is_shown_at_its_old_location() {
         )
     };
     let findings = json(&dates, &child(""), &with);
-    let impact = of_kind(&findings, "classification")[0];
+    let impact = find_impacts(&findings, "classification")[0];
     assert_eq!(place(impact, "old"), ("old.yaml".to_owned(), 9));
     assert_eq!(place(impact, "new").0, "profile.yaml");
     let findings = json(&child(""), &dates, &with);
     assert_eq!(
-        place(of_kind(&findings, "classification")[0], "new"),
+        place(find_impacts(&findings, "classification")[0], "new"),
         ("new.yaml".to_owned(), 9)
     );
 }
@@ -468,7 +468,7 @@ fn lint_settings_apply_to_diff() {
     );
     let all = report(&dir.run(&["diff", "--git", "HEAD~1..", "-f", "json"]).stdout);
     assert!(
-        refused(&all, "yaml/syntax-error").is_empty()
+        find_rejections(&all, "yaml/syntax-error").is_empty()
             && all["objects"]
                 .as_array()
                 .unwrap()

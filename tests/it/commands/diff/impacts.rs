@@ -3,7 +3,9 @@
 use std::process::Command;
 
 use crate::common::Dir;
-use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, refused, without};
+use crate::common::diff::{
+    CHILD, PROFILE, SHOOT, diff, find_impacts, find_rejections, json, without,
+};
 use serde_json::{Value, json};
 
 /// The causes of an impact, for comparing.
@@ -17,7 +19,7 @@ fn causes(impact: &Value) -> Vec<&str> {
 }
 
 fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
-    let found = of_kind(report, kind);
+    let found = find_impacts(report, kind);
     assert_eq!(found.len(), 1, "{kind}: {report:#}");
     found[0]
 }
@@ -132,14 +134,14 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
         &with,
     );
     assert!(
-        refused(&kubernetes, "change/removed-in-use")[0]["message"]
+        find_rejections(&kubernetes, "change/removed-in-use")[0]["message"]
             .as_str()
             .unwrap()
             .contains("garden-a/x")
     );
     let image = json(PROFILE, &PROFILE.replace("gardenlinux", "other"), &with);
     assert!(
-        refused(&image, "change/removed-in-use")
+        find_rejections(&image, "change/removed-in-use")
             .iter()
             .any(|entry| entry["message"].as_str().unwrap().contains("garden-a/x"))
     );
@@ -147,7 +149,7 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
         .replace("[uefi, bios]", "[uefi]")
         .replace("boot: [bios]", "boot: [uefi]");
     let value = json(PROFILE, &boot, &with);
-    let message = refused(&value, "change/removed-in-use")[0]["message"]
+    let message = find_rejections(&value, "change/removed-in-use")[0]["message"]
         .as_str()
         .unwrap();
     assert!(
@@ -205,7 +207,7 @@ fn shoot_changes_are_reported_per_pool() {
         1,
         "the profile does not change"
     );
-    let changes: Vec<(&str, &str, &str, &str)> = of_kind(&report, "changed")
+    let changes: Vec<(&str, &str, &str, &str)> = find_impacts(&report, "changed")
         .into_iter()
         .map(|item| {
             let text = |key: &str| item[key].as_str().unwrap();
@@ -291,7 +293,7 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         &format!("{turned}---\n{changed}"),
         &[],
     );
-    let artifacts = of_kind(&report, "artifact");
+    let artifacts = find_impacts(&report, "artifact");
     let pool_part = |name: &str| -> Vec<&Value> {
         let item = |impact: &&&Value| {
             impact["pools"]
@@ -381,7 +383,7 @@ fn a_profile_switch_is_reported() {
         "cloudProfileName: aws",
     );
     assert!(
-        of_kind(
+        find_impacts(
             &json(SHOOT, &old_way, &[("profile.yaml", PROFILE)]),
             "changed"
         )
@@ -393,7 +395,10 @@ fn a_profile_switch_is_reported() {
 fn shoot_changes_are_reported_without_the_profile() {
     let report = json(SHOOT, &SHOOT.replacen("m5.large", "m4.large", 1), &[]);
     assert_eq!(one(&report, "changed")["after"], "m4.large");
-    assert!(of_kind(&report, "impossible").is_empty() && of_kind(&report, "flavor").is_empty());
+    assert!(
+        find_impacts(&report, "impossible").is_empty()
+            && find_impacts(&report, "flavor").is_empty()
+    );
 }
 
 #[test]
@@ -508,7 +513,7 @@ fn maintenance_impacts_report_the_correct_cause() {
         .unwrap()
     };
     let item = |report: &Value, name: &str| -> Vec<String> {
-        let found = of_kind(report, "maintenance")
+        let found = find_impacts(report, "maintenance")
             .into_iter()
             .find(|item| item["name"] == name);
         found.map_or_else(Vec::new, |item| {
@@ -584,7 +589,7 @@ fn maintenance_impacts_report_the_correct_cause() {
         "{report:#}"
     );
     assert!(
-        of_kind(&report, "impossible")
+        find_impacts(&report, "impossible")
             .iter()
             .all(|item| causes(item) == ["changedMachineType"]),
         "{report:#}"
@@ -605,7 +610,7 @@ fn a_changed_default_reports_the_correct_cause() {
         .replace("      - architecture: [amd64]\n        boot: [uefi]\n", "")
         .replace("boot: [uefi]}\n", "boot: [bios]}\n");
     let report = json(&old, &old.replace(line, &only), &[]);
-    let defaults = of_kind(&report, "default");
+    let defaults = find_impacts(&report, "default");
     assert!(
         !defaults.is_empty()
             && defaults
@@ -636,7 +641,7 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
     )
     .replace("    - version: 1.33.1\n", "");
     let report = json(&dated, &removed, &[]);
-    let dead_ends: Vec<(&str, &str, &str, Vec<&str>)> = of_kind(&report, "stuck")
+    let dead_ends: Vec<(&str, &str, &str, Vec<&str>)> = find_impacts(&report, "stuck")
         .into_iter()
         .map(|item| {
             (
@@ -665,13 +670,13 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         ]
     );
     assert_eq!(
-        of_kind(&report, "stuck")[1]["machineTypes"],
+        find_impacts(&report, "stuck")[1]["machineTypes"],
         json!(["m4.large", "m5.large"])
     );
     // Reverting the change restores the upgrade path.
     let back = json(&removed, &dated, &[]);
     assert_eq!(
-        of_kind(&back, "stuck")
+        find_impacts(&back, "stuck")
             .iter()
             .filter(|item| item["before"].is_string() && item["after"].is_null())
             .count(),
@@ -756,7 +761,7 @@ fn harmless_reordering_is_reported_in_one_line() {
         &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"),
         &[],
     );
-    let findings: Vec<Vec<&str>> = of_kind(&more, "vocabulary")
+    let findings: Vec<Vec<&str>> = find_impacts(&more, "vocabulary")
         .into_iter()
         .map(causes)
         .collect();
@@ -781,7 +786,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
         report["refused"].as_array().unwrap().is_empty(),
         "applying it makes a second object: {report:#}"
     );
-    assert_eq!(of_kind(&report, "flavor").len(), 1);
+    assert_eq!(find_impacts(&report, "flavor").len(), 1);
     let ran = diff(PROFILE, &other, &[], &[]);
     assert_eq!(ran.exit.code(), 0);
     assert!(

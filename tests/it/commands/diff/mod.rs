@@ -9,7 +9,9 @@ pub(crate) mod properties;
 
 use std::process::Command;
 
-use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, refused, without};
+use crate::common::diff::{
+    CHILD, PROFILE, SHOOT, diff, find_impacts, find_rejections, json, without,
+};
 use crate::common::{Dir, run_in};
 use serde_json::Value;
 
@@ -38,7 +40,7 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
     )
     .replace("    - version: 1.32.5\n", "");
     let report = json(PROFILE, &removed, &[("shoot.yaml", SHOOT)]);
-    let rejections = refused(&report, "change/removed-in-use");
+    let rejections = find_rejections(&report, "change/removed-in-use");
     assert_eq!(rejections.len(), 2);
     assert_eq!(
         report["refused"][0]["rule"], "change/removed-in-use",
@@ -58,7 +60,7 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
         .collect();
     assert_eq!(places, ["old.yaml", "shoot.yaml"]);
     assert_eq!(
-        of_kind(&report, "impossible")[0]["pools"][0]["pool"],
+        find_impacts(&report, "impossible")[0]["pools"][0]["pool"],
         "blue"
     );
     assert_eq!(
@@ -83,7 +85,7 @@ fn adding_an_image_that_a_child_defines_is_reported() {
     );
     let report = json(PROFILE, &added, &[("child.yaml", CHILD)]);
     assert!(
-        refused(&report, "change/claimed-image")[0]["message"]
+        find_rejections(&report, "change/claimed-image")[0]["message"]
             .as_str()
             .unwrap()
             .contains("NamespacedCloudProfile `garden-shop/shop`")
@@ -112,8 +114,8 @@ fn entries_are_matched_by_name_and_removed_machine_types_list_their_pools() {
         &[("shoot.yaml", SHOOT)],
     );
     assert!(report["refused"].as_array().unwrap().is_empty());
-    assert!(of_kind(&report, "removed").is_empty(), "{report:#}");
-    let impossible = of_kind(&report, "impossible");
+    assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
+    let impossible = find_impacts(&report, "impossible");
     assert_eq!(
         (impossible.len(), impossible[0]["name"].as_str()),
         (1, Some("m5.large")),
@@ -130,7 +132,7 @@ fn reordering_capability_values_lists_affected_machine_types() {
         &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
         &[("shoot.yaml", SHOOT)],
     );
-    let flavors = of_kind(&report, "flavor");
+    let flavors = find_impacts(&report, "flavor");
     assert_eq!(flavors.len(), 1);
     assert_eq!(
         flavors[0]["causes"],
@@ -138,7 +140,7 @@ fn reordering_capability_values_lists_affected_machine_types() {
     );
     assert_eq!(flavors[0]["machineTypes"], serde_json::json!(["m5.large"]));
     assert_eq!(flavors[0]["pools"][0]["pool"], "green");
-    let artifacts = of_kind(&report, "artifact");
+    let artifacts = find_impacts(&report, "artifact");
     let moved = serde_json::json!([{"region": "eu", "before": "ami ami-1", "after": "ami ami-2"}]);
     assert_eq!(
         artifacts[0]["imageVersions"],
@@ -157,7 +159,7 @@ fn added_capability_values_list_the_entries_that_inherit_them() {
         &PROFILE.replace("[uefi, bios]", "[uefi, bios, net]"),
         &[],
     );
-    let vocabulary = of_kind(&report, "vocabulary");
+    let vocabulary = find_impacts(&report, "vocabulary");
     assert_eq!(vocabulary[0]["causes"], serde_json::json!(["addedValue"]));
     assert_eq!(
         vocabulary[0]["machineTypes"],
@@ -187,7 +189,7 @@ fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
     assert!(report["refused"].as_array().unwrap().is_empty());
     assert_eq!(report["notes"][0]["rule"], "change/first-migration");
     assert_eq!(
-        of_kind(&report, "format")[0]["causes"],
+        find_impacts(&report, "format")[0]["causes"],
         serde_json::json!(["firstMigration"])
     );
     let ran = diff(LEGACY, &new, &[], &[]);
@@ -215,7 +217,7 @@ fn reverting_to_the_legacy_format_is_reported() {
     let report = json(&format!("{LEGACY}{VOCABULARY}"), LEGACY, &[]);
     assert_eq!(report["notes"][0]["rule"], "change/dropped-vocabulary");
     assert_eq!(
-        of_kind(&report, "format")[0]["causes"],
+        find_impacts(&report, "format")[0]["causes"],
         serde_json::json!(["backToLegacy"])
     );
 }
@@ -256,7 +258,7 @@ fn classifications_now_and_later() {
         "- version: 1.32.5\n      expirationDate: \"2030-01-01T00:00:00Z\"",
     );
     let report = json(PROFILE, &dated, &[("shoot.yaml", SHOOT)]);
-    let found = of_kind(&report, "classification");
+    let found = find_impacts(&report, "classification");
     assert_eq!(
         (found.len(), found[0]["after"].as_str()),
         (1, Some("supported; expired after 2030-01-01T00:00:00Z"))
@@ -271,8 +273,11 @@ fn classifications_now_and_later() {
         .stdout,
     )
     .unwrap();
-    assert_eq!(of_kind(&later, "classification")[0]["after"], "expired");
-    assert_eq!(of_kind(&later, "maintenance")[0]["after"], "1.33.1");
+    assert_eq!(
+        find_impacts(&later, "classification")[0]["after"],
+        "expired"
+    );
+    assert_eq!(find_impacts(&later, "maintenance")[0]["after"], "1.33.1");
 }
 
 #[test]
@@ -288,7 +293,7 @@ fn a_changed_default_is_reported() {
         &added.replace("type: aws", "type: example"),
         &[],
     );
-    let defaults = of_kind(&report, "default");
+    let defaults = find_impacts(&report, "default");
     assert!(
         defaults
             .iter()
@@ -426,9 +431,9 @@ fn both_sides_come_from_git() {
         fork["counts"].get("removed").is_none(),
         "what main did since is not the branch's doing"
     );
-    assert_eq!(of_kind(&fork, "flavor")[0]["pools"][0]["shoot"], "web");
+    assert_eq!(find_impacts(&fork, "flavor")[0]["pools"][0]["shoot"], "web");
     assert_eq!(
-        of_kind(&fork, "flavor")[0]["new"]["file"],
+        find_impacts(&fork, "flavor")[0]["new"]["file"],
         "moved/profile.yaml"
     );
     assert_eq!(report(&["main..topic"])["counts"]["removed"], 1);
@@ -604,7 +609,7 @@ fn a_shoot_may_only_switch_between_related_profiles() {
     let old = format!("{other}---\n{PROFILE}");
     let report = json(&old, &old.replacen("name: aws}", "name: other}", 1), &[]);
     assert_eq!(
-        refused(&report, "shoot/forbidden-profile-move").len(),
+        find_rejections(&report, "shoot/forbidden-profile-move").len(),
         1,
         "{report:#}"
     );

@@ -1,7 +1,7 @@
 //! `cpcap diff` on large changes: merging impacts, abbreviating names and truncating by severity.
 
 use crate::common::Dir;
-use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, without};
+use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, find_impacts, json, without};
 use serde_json::{Value, json};
 
 /// Generates Shoots with one worker pool per machine type.
@@ -41,7 +41,7 @@ fn text(old: &str, new: &str, with: &[(&str, &str)], args: &[&str]) -> String {
 }
 
 fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
-    let found = of_kind(report, kind);
+    let found = find_impacts(report, kind);
     assert_eq!(found.len(), 1, "{kind}: {report:#}");
     found[0]
 }
@@ -136,7 +136,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
         + &shoots(2, &["m4"], "1877.2.0", "eu").replace("name: s", "name: t");
     let report = json(PROFILE, &removed, &[("shoots.yaml", &all)]);
     let names = |kind: &str| -> Vec<(Value, Value, usize)> {
-        of_kind(&report, kind)
+        find_impacts(&report, kind)
             .into_iter()
             .map(|item| {
                 (
@@ -270,7 +270,7 @@ fn provider_config_changes_are_one_impact_per_version() {
         .replace("ami-3-us-bios", "ami-last");
     let elsewhere = shoots(1, &["m4"], "1.3.0", "eu");
     let report = json(&old, &new, &[("shoots.yaml", &elsewhere)]);
-    let artifacts = of_kind(&report, "artifact");
+    let artifacts = find_impacts(&report, "artifact");
     assert_eq!(artifacts.len(), 2, "{report:#}");
     assert_eq!(
         (
@@ -286,7 +286,7 @@ fn provider_config_changes_are_one_impact_per_version() {
     );
     let here = shoots(1, &["m4"], "1.3.0", "us");
     assert_eq!(
-        of_kind(&json(&old, &new, &[("shoots.yaml", &here)]), "artifact")[1]["pools"]
+        find_impacts(&json(&old, &new, &[("shoots.yaml", &here)]), "artifact")[1]["pools"]
             .as_array()
             .unwrap()
             .len(),
@@ -348,7 +348,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         pools(one(&report, "impossible")),
         ["other-1 m5", "other-2 m5", "shop-1 m5", "shop-2 m5"]
     );
-    assert!(of_kind(&report, "removed").is_empty());
+    assert!(find_impacts(&report, "removed").is_empty());
     assert_eq!(
         one(&report, "maintenance")["pools"]
             .as_array()
@@ -399,7 +399,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         (truncated, PROFILE, "artifact"),
     ] {
         let report = json(old, new, &[("all.yaml", &all)]);
-        let findings = of_kind(&report, kind);
+        let findings = find_impacts(&report, kind);
         let types: Vec<&Value> = findings
             .iter()
             .map(|impact| &impact["machineTypes"])

@@ -2,7 +2,7 @@
 //! images and maintenance updates), and the output when there are no Shoots.
 
 use crate::common::Dir;
-use crate::common::diff::{PROFILE, SHOOT, diff, json, of_kind};
+use crate::common::diff::{PROFILE, SHOOT, diff, find_impacts, json};
 use serde_json::{Value, json};
 
 /// The profile, extended with a second region, volume types and other pool settings.
@@ -64,7 +64,7 @@ fn text(from: &str, to: &str, with: &[(&str, &str)]) -> String {
 }
 
 fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
-    let found = of_kind(report, kind);
+    let found = find_impacts(report, kind);
     assert_eq!(found.len(), 1, "{kind}: {report:#}");
     found[0]
 }
@@ -115,7 +115,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
         [("old.yaml".to_owned(), at), ("new.yaml".to_owned(), at)]
     );
     assert!(
-        of_kind(&report, "changed").is_empty(),
+        find_impacts(&report, "changed").is_empty(),
         "the change is already reported"
     );
     let volume = self::report("{name: gp2,", "{name: gp2, usable: false,");
@@ -135,7 +135,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
     assert!(findings.contains(line), "{findings}");
     // No pool has this one.
     let other = self::report("{name: io1,", "{name: io1, usable: false,");
-    assert!(of_kind(&other, "impossible").is_empty(), "{other:#}");
+    assert!(find_impacts(&other, "impossible").is_empty(), "{other:#}");
     assert_eq!(one(&other, "changed")["name"], "io1");
 }
 
@@ -150,10 +150,11 @@ fn removed_or_restricted_zones_list_their_pools() {
             vec!["blue", "green"]
         )
     );
-    assert!(of_kind(&report, "removed").is_empty(), "{report:#}");
+    assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
     let report = self::report(", {name: eu-b}", "");
     assert!(
-        of_kind(&report, "impossible").is_empty() && of_kind(&report, "removed").len() == 1,
+        find_impacts(&report, "impossible").is_empty()
+            && find_impacts(&report, "removed").len() == 1,
         "nobody is in it: {report:#}"
     );
 
@@ -188,7 +189,7 @@ fn an_added_region_reports_no_removed_zones() {
         let old = new.replace("- name: eu\n", "- name: ap\n");
         assert_ne!(old, new);
         let report = json(&old, &new, &[("shoot.yaml", &shoot())]);
-        assert!(of_kind(&report, "impossible").is_empty(), "{report:#}");
+        assert!(find_impacts(&report, "impossible").is_empty(), "{report:#}");
         assert_eq!(one(&report, "added")["name"], "eu");
     }
 }
@@ -213,7 +214,7 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
     );
     // The volumes are large enough for this.
     assert!(
-        of_kind(
+        find_impacts(
             &self::report("minSize: 20Gi", "minSize: 50Gi"),
             "impossible"
         )
@@ -315,7 +316,7 @@ fn modified_entries_are_reported_without_shoots() {
     }
     let (old, new) = changed("cpu: \"2\"", "cpu: 2000m");
     assert!(
-        of_kind(&json(&old, &new, &[]), "changed").is_empty(),
+        find_impacts(&json(&old, &new, &[]), "changed").is_empty(),
         "it is as much"
     );
 }
@@ -362,7 +363,7 @@ fn a_changed_limit_is_reported() {
         &[("profile.yaml", &profile())],
     );
     assert!(
-        of_kind(&report, "changed").is_empty(),
+        find_impacts(&report, "changed").is_empty(),
         "without a limit it does not matter"
     );
 }
@@ -378,7 +379,7 @@ fn removed_regions_and_volume_types_name_their_pools() {
         (summarize_impact(impact)[1..3].to_vec(), pools(impact)),
         (vec!["region", "eu"], vec!["blue", "green"])
     );
-    assert!(of_kind(&report, "removed").is_empty(), "{report:#}");
+    assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
     let report = self::report("  - {name: gp2, class: standard, minSize: 20Gi}\n", "");
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -386,7 +387,7 @@ fn removed_regions_and_volume_types_name_their_pools() {
         ["changedLists", "volumeType", "gp2", "newPools"]
     );
     assert_eq!(pools(impact), ["blue", "green"]);
-    assert!(of_kind(&report, "removed").is_empty(), "{report:#}");
+    assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
 }
 
 #[test]
@@ -418,7 +419,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     let with = shoot();
     let report = json(&old, &new, &[("shoot.yaml", &with)]);
     let profiles = (old, new);
-    let missing = of_kind(&report, "noArtifact");
+    let missing = find_impacts(&report, "noArtifact");
     let impact = *missing
         .iter()
         .find(|item| item["machineTypes"] == json!(["m5.large"]))
@@ -450,7 +451,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
         twin,
     );
     let ran = json(&old, &new, &[("shoot.yaml", &shoot())]);
-    let missing = of_kind(&ran, "noArtifact");
+    let missing = find_impacts(&ran, "noArtifact");
     let ambiguous = missing
         .iter()
         .find(|item| item["noArtifact"] == "ambiguous")
@@ -491,7 +492,7 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
         1877.2.0\n      cri";
     let (old, new) = changed("    versions:\n    - version: 1877.2.0\n      cri", added);
     let report = json(&old, &new, &[("shoot.yaml", &shoot())]);
-    let moves = of_kind(&report, "maintenance");
+    let moves = find_impacts(&report, "maintenance");
     assert!(!moves.is_empty());
     for impact in moves {
         let words = ["after", "noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
@@ -536,7 +537,7 @@ fn a_new_pool_kubernetes_version_is_compared_with_the_control_plane_version() {
         "      kubernetes: {version: 1.32.5}\n    - name: green",
     );
     assert!(
-        of_kind(
+        find_impacts(
             &json(SHOOT, &same, &[("profile.yaml", &profile())]),
             "changed"
         )
@@ -556,7 +557,7 @@ fn shoot_zone_volume_and_auto_update_changes_are_reported() {
             {autoUpdate: {kubernetesVersion: false, machineImageVersion: true}}\n  provider:\n",
         );
     let report = json(&shoot, &new, &[("profile.yaml", &profile())]);
-    let changed: Vec<[&str; 3]> = of_kind(&report, "changed")
+    let changed: Vec<[&str; 3]> = find_impacts(&report, "changed")
         .into_iter()
         .map(|item| ["list", "before", "after"].map(|key| item[key].as_str().unwrap()))
         .collect();
@@ -630,5 +631,5 @@ spec:
         assert_eq!(impact["pools"].as_array().unwrap().len(), 2, "{report:#}");
     }
     let report = json(&both, &both, &[("shoot.yaml", &shoot)]);
-    assert!(of_kind(&report, "artifact").is_empty(), "{report:#}");
+    assert!(find_impacts(&report, "artifact").is_empty(), "{report:#}");
 }

@@ -16,7 +16,7 @@ use cpcap::gardener::maintenance::{
 };
 use cpcap::gardener::matching::Matcher;
 
-use super::each;
+use super::for_each_case;
 
 /// A pool's image version index, machine type index, Kubernetes version and in-place flag.
 type Place<'t> = (usize, usize, &'t str, bool);
@@ -32,7 +32,7 @@ fn all_pools<'t>(
         let updates = listed.version.in_place_updates.as_ref();
         let supports = updates.is_some_and(|item| item.supported.value == Some(true));
         for machine in (0..matcher.machines().len()).filter(|_| is_selected(version)) {
-            for kubernetes in numbered(matcher.profile()) {
+            for kubernetes in parsable_versions(matcher.profile()) {
                 for in_place in [false, true].into_iter().filter(|item| supports || !item) {
                     all.push((version, machine, kubernetes, in_place));
                 }
@@ -43,7 +43,7 @@ fn all_pools<'t>(
 }
 
 /// The parsable Kubernetes versions of a profile.
-fn numbered<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
+fn parsable_versions<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
     let all = profile.kubernetes_versions.iter();
     all.map(|version| *version.version)
         .filter(|version| Version::parse(version).is_some())
@@ -99,7 +99,7 @@ fn window<'t>(
 /// The profile-wide result matches that of a Shoot on the same version.
 #[test]
 fn a_pool_without_an_upgrade_path_fails_maintenance() {
-    each(|maintenance, _, now, context| {
+    for_each_case(|maintenance, _, now, context| {
         let matcher = maintenance.matcher();
         for dead_ends in maintenance.dead_ends(now, Time::MAX) {
             let at = dead_ends.date.map_or(now, just_after);
@@ -165,7 +165,7 @@ fn expiration_analysis_matches_individual_windows() {
         all[at] += 1;
         seen.set(all);
     };
-    each(|maintenance, _, now, context| {
+    for_each_case(|maintenance, _, now, context| {
         let matcher = maintenance.matcher();
         let profile = matcher.profile();
         let expiry = |version: &ExpirableVersion<'_>| {
@@ -203,7 +203,7 @@ fn expiration_analysis_matches_individual_windows() {
                 *version.version
             );
         }
-        let kubernetes = numbered(profile);
+        let kubernetes = parsable_versions(profile);
         // Failures and updates are keyed by image version, machine type and Kubernetes version.
         type Failing<'t> = BTreeSet<(usize, usize, &'t str, UpdateFailure)>;
         let mut failing: [Failing<'_>; 2] = Default::default();
@@ -356,7 +356,7 @@ fn thousands_of_versions_that_expire() {
 }
 
 /// A profile whose image versions alternate between supported and deprecated.
-fn by_turns(count: usize) -> String {
+fn alternating_profile(count: usize) -> String {
     let mut text = String::from(
         "spec:\n  kubernetes:\n    versions:\n    - {version: 1.31.1}\n  machineTypes:\n  - {name: x, architecture: \
          amd64}\n  machineImages:\n  - name: linux\n    updateStrategy: patch\n    versions:\n",
@@ -378,7 +378,7 @@ fn by_turns(count: usize) -> String {
 #[test]
 fn thousands_of_versions_that_are_deprecated() {
     const COUNT: usize = 4000;
-    let text = by_turns(COUNT);
+    let text = alternating_profile(COUNT);
     let documents = yaml::read(&text);
     let tree = &documents[0].tree;
     let written = CloudProfile::read(Cursor::new(tree, &text, tree.root().unwrap()));
@@ -400,7 +400,7 @@ fn withdrawn_versions_match_individual_windows() {
     #[derive(Default)]
     struct Pools<'t>(BTreeSet<usize>, BTreeSet<&'t str>, bool);
     let seen = std::cell::Cell::new([0, 0]);
-    each(|maintenance, _, now, context| {
+    for_each_case(|maintenance, _, now, context| {
         let matcher = maintenance.matcher();
         let mut all: BTreeMap<usize, Pools<'_>> = BTreeMap::new();
         let mut moving: BTreeMap<(usize, usize), Pools<'_>> = BTreeMap::new();

@@ -33,7 +33,7 @@ fn date(rng: &mut Rng) -> String {
 }
 
 /// Writes a lifecycle in either format, or none.
-fn life(rng: &mut Rng, out: &mut String) {
+fn write_lifecycle(rng: &mut Rng, out: &mut String) {
     match rng.u8(..4) {
         0 => {}
         1 => {
@@ -73,7 +73,7 @@ fn text(rng: &mut Rng) -> (String, String) {
     let mut profile = String::from("spec:\n  kubernetes:\n    versions:\n");
     for _ in 0..rng.usize(1..8) {
         let _ = writeln!(profile, "    - version: \"{}\"", kubernetes_version(rng));
-        life(rng, &mut profile);
+        write_lifecycle(rng, &mut profile);
     }
     if rng.bool() {
         profile.push_str(
@@ -90,7 +90,7 @@ fn text(rng: &mut Rng) -> (String, String) {
         );
         for _ in 0..rng.usize(1..10) {
             let _ = writeln!(profile, "    - version: \"{}\"", image_version(rng));
-            life(rng, &mut profile);
+            write_lifecycle(rng, &mut profile);
             if rng.u8(..4) == 0 {
                 let _ = writeln!(
                     profile,
@@ -152,7 +152,7 @@ fn text(rng: &mut Rng) -> (String, String) {
     (profile, shoot)
 }
 
-fn each(check: impl Fn(&Maintenance<'_, '_, '_>, &Cluster<'_>, Time, &str)) {
+fn for_each_case(check: impl Fn(&Maintenance<'_, '_, '_>, &Cluster<'_>, Time, &str)) {
     for seed in 0..RUNS {
         let mut rng = Rng::with_seed(seed);
         let (profile, shoot) = text(&mut rng);
@@ -172,7 +172,7 @@ fn each(check: impl Fn(&Maintenance<'_, '_, '_>, &Cluster<'_>, Time, &str)) {
     }
 }
 
-fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
+fn is_not_downgraded(from: &str, outcome: &Outcome<'_>) -> bool {
     let Some(to) = outcome.moves() else {
         return true;
     };
@@ -182,23 +182,23 @@ fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
 
 #[test]
 fn maintenance_never_downgrades() {
-    each(|maintenance, cluster, now, context| {
+    for_each_case(|maintenance, cluster, now, context| {
         let plan = maintenance.plan(cluster, now);
         assert!(
-            rises(cluster.kubernetes, &plan.kubernetes.outcome),
+            is_not_downgraded(cluster.kubernetes, &plan.kubernetes.outcome),
             "{context}"
         );
         for (pool, step) in cluster.pools.iter().zip(&plan.workers_kubernetes) {
             assert!(
                 pool.kubernetes
-                    .is_none_or(|version| rises(version, &step.outcome)),
+                    .is_none_or(|version| is_not_downgraded(version, &step.outcome)),
                 "{context}"
             );
         }
         for (pool, step) in cluster.pools.iter().zip(plan.images.iter().flatten()) {
             assert!(
                 pool.image
-                    .is_none_or(|image| rises(image.version, &step.outcome)),
+                    .is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
                 "{context}"
             );
         }
@@ -207,7 +207,7 @@ fn maintenance_never_downgrades() {
 
 #[test]
 fn maintenance_windows_reach_a_fixed_point() {
-    each(|maintenance, cluster, now, context| {
+    for_each_case(|maintenance, cluster, now, context| {
         let windows = maintenance.settle(cluster, now);
         let matcher = maintenance.matcher();
         let versions = matcher.versions().len() + matcher.profile().kubernetes_versions.len();
@@ -228,7 +228,7 @@ fn maintenance_windows_reach_a_fixed_point() {
 /// Only Shoots that differ in nothing but names share a plan.
 #[test]
 fn the_plan_cache_key_covers_all_inputs() {
-    each(|maintenance, cluster, now, context| {
+    for_each_case(|maintenance, cluster, now, context| {
         let plans = PlanCache::new(Maintenance::new(maintenance.matcher()), now);
         let mut renamed = cluster.clone();
         renamed
@@ -281,7 +281,7 @@ fn variants<'t>(cluster: &Cluster<'t>) -> Vec<Cluster<'t>> {
 /// A timeline contains only dates from the profile, and nothing changes between them.
 #[test]
 fn a_timeline_matches_a_window_at_any_time() {
-    each(|maintenance, cluster, now, context| {
+    for_each_case(|maintenance, cluster, now, context| {
         let until = Time::from_unix(now.unix() + 3 * 365 * 86_400);
         let timeline = maintenance.timeline(cluster, now, until);
         let profile = maintenance.matcher().profile();

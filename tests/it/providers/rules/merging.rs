@@ -16,7 +16,7 @@ const UNCHECKED: &str = "provider/unchecked-in-child";
 
 /// A parent with `gl@1.0.0` and a child that adds `image@1.1.0`, both for two architectures.
 struct Family {
-    of_type: &'static str,
+    provider_type: &'static str,
     vocabulary: bool,
     image: &'static str,
 }
@@ -27,7 +27,7 @@ impl Family {
             "  providerConfig:\n    apiVersion: \
              {}.provider.extensions.gardener.cloud/v1alpha1\n    kind: CloudProfileConfig\n    \
              machineImages: {images}\n",
-            self.of_type
+            self.provider_type
         )
     }
 
@@ -43,13 +43,13 @@ impl Family {
     }
 
     /// The findings of a rule about the child.
-    fn said(&self, rule: &str, parent: &str, child: &str) -> Vec<Finding> {
+    fn lint_child(&self, rule: &str, parent: &str, child: &str) -> Vec<Finding> {
         let parent = format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
              p}}\nspec:\n  type: {}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n{}  \
              machineTypes: [{{name: a, cpu: '1', gpu: '0', memory: 1Gi, architecture: amd64}}]\n  \
              regions: [{{name: eu}}, {{name: us}}]\n{}{}",
-            self.of_type,
+            self.provider_type,
             if self.vocabulary { CAPABILITIES } else { "" },
             self.core("gl", "1.0.0"),
             self.part(parent)
@@ -123,11 +123,11 @@ fn a_shared_image_keeps_one_entry_per_version() {
     for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
             let item = Family {
-                of_type: with_type,
+                provider_type: with_type,
                 vocabulary,
                 image: "gl",
             };
-            let found = item.said(
+            let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
                 &image("gl", &entries(with_type, "1.1.0")),
@@ -158,11 +158,11 @@ fn unshared_images_and_appending_providers_lose_nothing() {
     for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
             let item = Family {
-                of_type: with_type,
+                provider_type: with_type,
                 vocabulary,
                 image: "own",
             };
-            let found = item.said(
+            let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
                 &image("own", &entries(with_type, "1.1.0")),
@@ -173,11 +173,11 @@ fn unshared_images_and_appending_providers_lose_nothing() {
     for with_type in ["azure", "gcp"] {
         for vocabulary in [false, true] {
             let item = Family {
-                of_type: with_type,
+                provider_type: with_type,
                 vocabulary,
                 image: "gl",
             };
-            let found = item.said(
+            let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
                 &image("gl", &entries(with_type, "1.1.0")),
@@ -195,7 +195,7 @@ fn each_lost_entry_is_reported_once() {
         (["amd64", "amd64", "arm64"], "`amd64`"),
     ] {
         let item = Family {
-            of_type: "ironcore-metal",
+            provider_type: "ironcore-metal",
             vocabulary: false,
             image: "gl",
         };
@@ -208,7 +208,7 @@ fn each_lost_entry_is_reported_once() {
                 .collect::<Vec<_>>()
                 .join(", ")
         };
-        let found = item.said(
+        let found = item.lint_child(
             LOST,
             &image("gl", &all("1.0.0")),
             &image("gl", &all("1.1.0")),
@@ -239,13 +239,13 @@ fn each_lost_entry_is_reported_once() {
 fn every_provider_drops_the_first_duplicate_image() {
     for with_type in MERGED_BY_VERSION.into_iter().chain(["azure", "gcp"]) {
         let item = Family {
-            of_type: with_type,
+            provider_type: with_type,
             vocabulary: false,
             image: "own",
         };
         let one =
             |version: &str| format!("{{name: own, versions: [{}]}}", entries(with_type, version));
-        let found = item.said(LOST, "[]", &format!("[{}, {}]", one("1.1.0"), one("1.2.0")));
+        let found = item.lint_child(LOST, "[]", &format!("[{}, {}]", one("1.1.0"), one("1.2.0")));
         assert_eq!(found.len(), 1, "{with_type} {found:#?}");
         assert!(found[0].message.contains("twice"), "{}", found[0].message);
     }
@@ -254,13 +254,13 @@ fn every_provider_drops_the_first_duplicate_image() {
 #[test]
 fn an_equal_entry_is_not_a_loss() {
     let item = Family {
-        of_type: "aws",
+        provider_type: "aws",
         vocabulary: false,
         image: "gl",
     };
     let one = "{version: 1.1.0, regions: [{name: eu, ami: a}]}";
     assert!(
-        item.said(
+        item.lint_child(
             LOST,
             &image("gl", ""),
             &image("gl", &format!("{one}, {one}"))
@@ -269,7 +269,7 @@ fn an_equal_entry_is_not_a_loss() {
     );
     let other = one.replace("eu", "us");
     assert_eq!(
-        item.said(
+        item.lint_child(
             LOST,
             &image("gl", ""),
             &image("gl", &format!("{one}, {other}"))
@@ -279,7 +279,7 @@ fn an_equal_entry_is_not_a_loss() {
     );
     // One mistake has one finding.
     assert!(
-        item.said(
+        item.lint_child(
             "provider/repeated-entry",
             &image("gl", ""),
             &image("gl", &format!("{one}, {other}"))
@@ -292,11 +292,11 @@ fn an_equal_entry_is_not_a_loss() {
 fn errors_that_provider_local_misses_in_children_are_reported() {
     let output = |vocabulary: bool, versions: &str| {
         let item = Family {
-            of_type: "local",
+            provider_type: "local",
             vocabulary,
             image: "gl",
         };
-        let found = item.said(UNCHECKED, &image("gl", ""), &image("gl", versions));
+        let found = item.lint_child(UNCHECKED, &image("gl", ""), &image("gl", versions));
         found
             .into_iter()
             .map(|finding| {

@@ -24,7 +24,7 @@ fn settings(operation: Operation) -> Settings {
 }
 
 /// The findings for an object, excluding notes about core fields.
-fn said(text: &str) -> (Vec<String>, Vec<Finding>) {
+fn lint_object(text: &str) -> (Vec<String>, Vec<Finding>) {
     let mut sources = Sources::default();
     let inputs = [InputFile {
         file: sources.add(Source::new("object", text)),
@@ -120,7 +120,7 @@ const OWN: &str = "  machineImages: \
 
 /// The messages of a rule about a profile.
 fn messages(text: &str, rule: &str) -> Vec<String> {
-    let found = said(text)
+    let found = lint_object(text)
         .1
         .into_iter()
         .filter(|finding| finding.rule == rule);

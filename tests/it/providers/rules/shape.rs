@@ -3,12 +3,12 @@
 
 use cpcap::base::finding::Severity;
 
-use crate::providers::rules::{BOTH, HEADER, MAPPED, profile, said};
+use crate::providers::rules::{BOTH, HEADER, MAPPED, lint_object, profile};
 
 /// The text after the fix of its only finding.
 #[track_caller]
 fn fixed(text: &str, rule: &str) -> String {
-    let (rules, findings) = said(text);
+    let (rules, findings) = lint_object(text);
     assert_eq!(rules, [rule], "{findings:#?}");
     let fix = findings[0].fix.as_ref().unwrap();
     assert!(fix.safe);
@@ -43,21 +43,21 @@ fn bare_flavors_are_reported_once_and_wrapped() {
     ] {
         let text = fixed(&item(&format!("{bare}{slow}")), "provider/unwrapped-flavor");
         assert!(
-            said(&text)
+            lint_object(&text)
                 .0
                 .iter()
                 .all(|rule| !rule.starts_with("provider/") && !rule.starts_with("schema/")),
             "{text}\n{:#?}",
-            said(&text).1
+            lint_object(&text).1
         );
     }
     // Not everything unknown is a capability.
-    let (rules, _) = said(&item(&format!(
+    let (rules, _) = lint_object(&item(&format!(
         "        - {{image: f, capabilites: {{architecture: [amd64], disk: [fast]}}}}\n{slow}"
     )));
     assert_eq!(rules, ["schema/unknown-field"]);
     // There is no fix if the capability keys are not adjacent.
-    let (rules, findings) = said(&item(&format!(
+    let (rules, findings) = lint_object(&item(&format!(
         "        - {{architecture: [amd64], image: f, disk: [fast]}}\n{slow}"
     )));
     assert_eq!(
@@ -70,26 +70,30 @@ fn bare_flavors_are_reported_once_and_wrapped() {
 fn a_missing_header_is_added() {
     let text = fixed(&profile("local", BOTH, MAPPED), "provider/wrong-kind");
     assert!(text.contains(&format!("  providerConfig:\n{HEADER}    machineImages")));
-    assert!(said(&text).0.is_empty());
+    assert!(lint_object(&text).0.is_empty());
     let kind_only = profile(
         "local",
         BOTH,
         &format!("    kind: CloudProfileConfig\n{MAPPED}"),
     );
-    assert!(said(&fixed(&kind_only, "provider/wrong-kind")).0.is_empty());
+    assert!(
+        lint_object(&fixed(&kind_only, "provider/wrong-kind"))
+            .0
+            .is_empty()
+    );
 }
 
 #[test]
 fn one_mistake_has_no_follow_on_findings() {
     let part = format!("{HEADER}{MAPPED}");
-    assert!(said(&profile("local", BOTH, &part)).0.is_empty());
+    assert!(lint_object(&profile("local", BOTH, &part)).0.is_empty());
     // Malformed flavors decode differently than intended.
     for flavors in [
         "{architecture: amd64, disk: [fast]}",
         "{capabilities: {architecture: [amd64], disk: [fast]}}",
     ] {
         let flavors = BOTH.replace("{architecture: [amd64], disk: [fast]}", flavors);
-        let (rules, _) = said(&profile("local", &flavors, &part));
+        let (rules, _) = lint_object(&profile("local", &flavors, &part));
         assert!(
             !rules.is_empty() && rules.iter().all(|rule| rule.starts_with("schema/")),
             "{rules:?}"
@@ -114,7 +118,7 @@ fn one_mistake_has_no_follow_on_findings() {
         .replace("URN", "unr")
         .replace("        architectures: [amd64]\n", "");
     let rules = |text: &str| {
-        said(text)
+        lint_object(text)
             .0
             .into_iter()
             .filter(|rule| {
@@ -134,7 +138,7 @@ fn one_mistake_has_no_follow_on_findings() {
 #[test]
 fn an_empty_provider_config_is_highlighted() {
     let text = profile("local", BOTH, "").replace("  type: local", "  type: aws");
-    let (_, findings) = said(&text);
+    let (_, findings) = lint_object(&text);
     let finding = findings
         .iter()
         .find(|finding| finding.rule == "provider/missing-config")
@@ -146,7 +150,7 @@ fn an_empty_provider_config_is_highlighted() {
 #[test]
 fn a_known_provider_config_under_another_type_is_a_warning() {
     let severity = |with_type: &str, part: &str| {
-        said(&profile(with_type, BOTH, part))
+        lint_object(&profile(with_type, BOTH, part))
             .1
             .into_iter()
             .find(|f| f.rule == "provider/unknown-type")
@@ -170,7 +174,8 @@ fn another_kind_is_one_finding() {
             HEADER.replace("CloudProfileConfig", "cloudProfileConfig"),
         ),
     ] {
-        let (rules, findings) = said(&profile(with_type, BOTH, &format!("{header}{MAPPED}")));
+        let (rules, findings) =
+            lint_object(&profile(with_type, BOTH, &format!("{header}{MAPPED}")));
         assert_eq!(rules, ["provider/wrong-kind"], "{findings:#?}");
         assert!(findings[0].fix.as_ref().is_some_and(|fix| !fix.safe));
     }
@@ -186,10 +191,14 @@ fn draft_flavor_fields_are_renamed() {
             MAPPED.replace("capabilityFlavors", "capabilitySets")
         ),
     );
-    assert!(said(&fixed(&draft, "schema/renamed-field")).0.is_empty());
+    assert!(
+        lint_object(&fixed(&draft, "schema/renamed-field"))
+            .0
+            .is_empty()
+    );
     let direct = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, image: f, capabilities: {architecture: [amd64]}}]}]\n";
-    let (rules, _) = said(&profile("local", BOTH, &format!("{HEADER}{direct}")));
+    let (rules, _) = lint_object(&profile("local", BOTH, &format!("{HEADER}{direct}")));
     assert!(
         rules.contains(&"schema/renamed-field".to_owned())
             && !rules.contains(&"provider/unmapped-flavor".to_owned()),
@@ -206,7 +215,7 @@ fn errors_copied_into_core_flavors_are_reported_once() {
          {flavors}}}]}}]\n",
         HEADER.replace("local", "aws")
     );
-    let (rules, findings) = said(&profile("aws", BOTH, &part));
+    let (rules, findings) = lint_object(&profile("aws", BOTH, &part));
     let about: Vec<_> = findings
         .iter()
         .filter(|finding| finding.severity == Severity::Error && finding.message.contains("fats"))
@@ -220,7 +229,7 @@ fn findings_name_the_effective_entry() {
     let images = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}]}, \
         {name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: b}]}]}]\n";
-    let (_, findings) = said(&profile(
+    let (_, findings) = lint_object(&profile(
         "aws",
         BOTH,
         &format!("{}{images}", HEADER.replace("local", "aws")),
@@ -242,7 +251,7 @@ fn findings_name_the_effective_entry() {
 
 #[test]
 fn a_covering_flavor_is_not_equal() {
-    let (rules, findings) = said(&profile(
+    let (rules, findings) = lint_object(&profile(
         "local",
         "{architecture: [amd64]}",
         &format!("{HEADER}{MAPPED}"),
@@ -256,7 +265,8 @@ fn a_covering_flavor_is_not_equal() {
 
 #[test]
 fn unknown_types_are_left_alone() {
-    let (rules, findings) = said(&profile("opnstack", BOTH, "    anything: {goes: [here]}\n"));
+    let (rules, findings) =
+        lint_object(&profile("opnstack", BOTH, "    anything: {goes: [here]}\n"));
     assert_eq!(rules, ["provider/unknown-type"]);
     assert!(
         findings[0]
@@ -266,5 +276,5 @@ fn unknown_types_are_left_alone() {
             .starts_with("did you mean `openstack`? ")
     );
     let nothing = profile("opnstack", BOTH, "").replace("  providerConfig:\n", "");
-    assert!(said(&nothing).0.is_empty());
+    assert!(lint_object(&nothing).0.is_empty());
 }

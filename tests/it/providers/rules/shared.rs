@@ -1,7 +1,7 @@
 //! An image reference shared by two architectures is reported in both formats, but only for
 //! providers with single-architecture images.
 
-use crate::providers::rules::{profile, said};
+use crate::providers::rules::{lint_object, profile};
 
 const RULE: &str = "provider/shared-artifact";
 const CORE: &str = "{architecture: [amd64]}, {architecture: [arm64]}";
@@ -12,7 +12,7 @@ fn shared(with_type: &str, versions: &str) -> Vec<(String, u32)> {
         "    apiVersion: {with_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
          CloudProfileConfig\n    machineImages:\n    - name: gl\n      versions:\n{versions}"
     );
-    let (_, findings) = said(&profile(with_type, CORE, &part));
+    let (_, findings) = lint_object(&profile(with_type, CORE, &part));
     findings
         .into_iter()
         .filter(|finding| finding.rule == RULE)

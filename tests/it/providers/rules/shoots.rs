@@ -76,7 +76,12 @@ fn worker(fields: &str, zones: &str) -> String {
 }
 
 /// The findings of the two rules, each as rule, type and field.
-fn by(settings: &Settings, shoot: &str, profiles: &[&str], old: Option<&str>) -> Vec<String> {
+fn lint_with_settings(
+    settings: &Settings,
+    shoot: &str,
+    profiles: &[&str],
+    old: Option<&str>,
+) -> Vec<String> {
     let mut sources = Sources::default();
     let mut input = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
@@ -105,13 +110,13 @@ fn by(settings: &Settings, shoot: &str, profiles: &[&str], old: Option<&str>) ->
     found.map(line).collect()
 }
 
-fn said(shoot: &str, profile: &str, old: Option<&str>) -> Vec<String> {
+fn lint_shoot(shoot: &str, profile: &str, old: Option<&str>) -> Vec<String> {
     let operation = if old.is_some() {
         Operation::Update
     } else {
         Operation::Create
     };
-    by(&settings(operation), shoot, &[profile], old)
+    lint_with_settings(&settings(operation), shoot, &[profile], old)
 }
 
 const POOL: &str =
@@ -184,7 +189,7 @@ fn the_floating_pool_must_be_available_in_the_region() {
         );
         let expected: &[&str] = if fine { &[] } else { &[POOL] };
         assert_eq!(
-            said(&shoot, &openstack(pools, "{name: lb}"), None),
+            lint_shoot(&shoot, &openstack(pools, "{name: lb}"), None),
             expected,
             "{name} of {pools}"
         );
@@ -215,7 +220,7 @@ fn the_load_balancer_provider_must_be_available_in_the_region() {
             &["disallowed-in-shoot FieldValueNotSupported controlPlaneConfig.loadBalancerProvider"]
         };
         assert_eq!(
-            said(&shoot, &openstack("{name: fp}", providers), None),
+            lint_shoot(&shoot, &openstack("{name: fp}", providers), None),
             expected,
             "{name} of {providers}"
         );
@@ -252,7 +257,7 @@ fn load_balancer_classes_must_equal_one_of_the_best_matching_pool() {
             ]
         };
         assert_eq!(
-            said(&shoot, &openstack(&pools, "{name: lb}"), None),
+            lint_shoot(&shoot, &openstack(&pools, "{name: lb}"), None),
             expected,
             "{class} of {pools}"
         );
@@ -296,7 +301,7 @@ fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
         ("machineLabels: []", "a, b", String::new()),
     ] {
         let shoot = shoot("openstack", "eu", "", &worker(fields, zones));
-        let found = said(&shoot, &openstack("{name: fp}", "{name: lb}"), None);
+        let found = lint_shoot(&shoot, &openstack("{name: fp}", "{name: lb}"), None);
         assert_eq!(found.join(" "), expected, "{fields} in {zones}");
     }
 }
@@ -318,7 +323,7 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
         )
     };
     let old = item("gone", "gone", "gone", "");
-    let update = |new: String| said(&new, &profile, Some(&old));
+    let update = |new: String| lint_shoot(&new, &profile, Some(&old));
     assert_eq!(update(item("gone", "gone", "affinity", "")), [""; 0]);
     assert_eq!(
         update(item("gone", "gone", "gone", ", labels: {x: z}")),
@@ -327,7 +332,7 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
     assert_eq!(update(item("other", "gone", "affinity", "")), [POOL]);
     assert_eq!(update(item("gone", "other", "other", "")).len(), 2);
     assert_eq!(
-        said(&old, &profile, Some(&item("fp", "lb", "affinity", ""))).len(),
+        lint_shoot(&old, &profile, Some(&item("fp", "lb", "affinity", ""))).len(),
         3
     );
 }
@@ -335,7 +340,7 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
 #[test]
 fn metal_supports_neither_volumes_nor_zones() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
-    let item = |fields: &str| said(&shoot("metal", "eu", "", fields), &metal, None);
+    let item = |fields: &str| lint_shoot(&shoot("metal", "eu", "", fields), &metal, None);
     assert_eq!(item(""), [""; 0]);
     assert_eq!(
         item(", volume: {type: ssd, size: 10Gi}"),
@@ -357,16 +362,16 @@ fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
         metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
     let rejected = ["disallowed-in-shoot FieldValueRequired workers[0].machine.image"];
     assert_eq!(
-        said(
+        lint_shoot(
             &old.replace("maximum: 2", "maximum: 3"),
             &without_version,
             Some(&old)
         ),
         rejected
     );
-    assert_eq!(said(&old, &metal, Some(&old)), [""; 0]);
+    assert_eq!(lint_shoot(&old, &metal, Some(&old)), [""; 0]);
     // On create, the API server rejects it before the webhook runs.
-    assert_eq!(said(&old, &without_version, None), [""; 0]);
+    assert_eq!(lint_shoot(&old, &without_version, None), [""; 0]);
 }
 
 #[test]
@@ -379,12 +384,12 @@ fn webhook_checks_are_skipped_when_not_applicable() {
         ", volume: {type: ssd, size: 10Gi}",
     );
     let known = openstack("{name: fp}", "{name: lb}");
-    assert_eq!(said(&bad, &known, None), [POOL]);
+    assert_eq!(lint_shoot(&bad, &known, None), [POOL]);
     let off = Settings {
         provider_rules: ProviderRules::Off,
         ..settings(Operation::Create)
     };
-    assert_eq!(by(&off, &bad, &[&known], None), [""; 0]);
+    assert_eq!(lint_with_settings(&off, &bad, &[&known], None), [""; 0]);
     for (label, shoot, profile) in [
         (
             "in deletion",
@@ -452,7 +457,11 @@ fn webhook_checks_are_skipped_when_not_applicable() {
     ] {
         let mut settings = settings(Operation::Update);
         settings.provider_rules = ProviderRules::default();
-        assert_eq!(by(&settings, &shoot, &[&profile], None), [""; 0], "{label}");
+        assert_eq!(
+            lint_with_settings(&settings, &shoot, &[&profile], None),
+            [""; 0],
+            "{label}"
+        );
     }
 }
 
@@ -477,7 +486,7 @@ fn constraints_come_from_the_parent() {
             "cloudProfile: {name: p}",
             "cloudProfile: {kind: NamespacedCloudProfile, name: child}",
         );
-        by(&settings(Operation::Create), &shoot, &[&known, child], None)
+        lint_with_settings(&settings(Operation::Create), &shoot, &[&known, child], None)
     };
     assert_eq!(item("fp"), [""; 0]);
     assert_eq!(item("other"), [POOL]);

@@ -6,13 +6,13 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::check::lint::lint_with_context;
 
 use crate::providers::rules::{
-    BOTH, HEADER, OWN, child, messages, profile, said, settings, versions,
+    BOTH, HEADER, OWN, child, lint_object, messages, profile, settings, versions,
 };
 
 #[test]
 fn the_extension_rejects_an_undecodable_provider_config() {
     let text = versions("aws", BOTH, "{version: 1, regons: [{name: eu, ami: a}]}");
-    let found = said(&text).1;
+    let found = lint_object(&text).1;
     let message = |rule: &str| {
         found
             .iter()
@@ -24,7 +24,7 @@ fn the_extension_rejects_an_undecodable_provider_config() {
         "{found:#?}"
     );
     let nothing = versions("vsphere", BOTH, "").replace("    kind: CloudProfileConfig\n", "");
-    let found = said(&nothing).1;
+    let found = lint_object(&nothing).1;
     let kind: Vec<_> = found
         .iter()
         .filter(|finding| finding.rule == "provider/wrong-kind")
@@ -81,7 +81,7 @@ fn ambiguous_images_are_one_finding_per_version() {
         "name: gl, versions: [{version: 1.0.0",
         "name: gl, versions: [{version: 3.0.0",
     );
-    let found: Vec<_> = said(&direct)
+    let found: Vec<_> = lint_object(&direct)
         .1
         .into_iter()
         .filter(|finding| finding.rule == "provider/ambiguous-artifacts")
@@ -240,7 +240,7 @@ fn legacy(with_type: &str, architecture: &str, config: &str) -> String {
 
 #[test]
 fn an_ironcore_entry_without_an_architecture_matches_no_pool() {
-    let (rules, findings) = said(&legacy("ironcore", "amd64", "{version: 1.0.0, image: i}"));
+    let (rules, findings) = lint_object(&legacy("ironcore", "amd64", "{version: 1.0.0, image: i}"));
     assert_eq!(rules, ["provider/no-artifact"], "{findings:#?}");
     assert!(
         findings[0].message.contains("has no architecture"),
@@ -248,7 +248,7 @@ fn an_ironcore_entry_without_an_architecture_matches_no_pool() {
         findings[0].message
     );
     assert!(
-        said(&legacy(
+        lint_object(&legacy(
             "ironcore",
             "amd64",
             "{version: 1.0.0, image: i, architecture: amd64}"
@@ -261,13 +261,17 @@ fn an_ironcore_entry_without_an_architecture_matches_no_pool() {
 #[test]
 fn legacy_alicloud_images_are_amd64_only() {
     let config = "{version: 1.0.0, regions: [{name: eu, id: i}]}";
-    let (rules, findings) = said(&legacy("alicloud", "arm64", config));
+    let (rules, findings) = lint_object(&legacy("alicloud", "arm64", config));
     assert_eq!(rules, ["provider/ignored-architecture"], "{findings:#?}");
     assert_eq!(
         findings[0].field,
         "spec.machineImages[0].versions[0].architectures[0]"
     );
-    assert!(said(&legacy("alicloud", "amd64", config)).0.is_empty());
+    assert!(
+        lint_object(&legacy("alicloud", "amd64", config))
+            .0
+            .is_empty()
+    );
 }
 
 /// AWS rejects such a Shoot, so it never gets stuck creating machines.

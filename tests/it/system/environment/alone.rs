@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::json;
 
-use super::{WRITERS, cpcap, faulty, readers, said, shell};
+use super::{WRITERS, capture_output, cpcap, faulty, readers, shell};
 use crate::common::{Dir, files_below, root};
 
 /// A preload library that exits with 99 on any network access, subprocess or file modification.
@@ -52,7 +52,7 @@ fn watch(dir: &Dir) -> PathBuf {
 }
 
 fn watched(dir: &Path, args: &str, library: &Path) -> (Option<i32>, bool) {
-    let ran = said(cpcap(dir, args).env("LD_PRELOAD", library));
+    let ran = capture_output(cpcap(dir, args).env("LD_PRELOAD", library));
     (ran.code, ran.stderr.contains("watched: "))
 }
 
@@ -65,7 +65,7 @@ fn read_only_commands_have_no_side_effects() {
     // Not at the root: a search that skips ignored paths asks git whether they are tracked.
     lines.push((root().join("testdata/examples"), "lsp --check".to_owned()));
     for (dir, line) in &lines {
-        let usual = said(&mut cpcap(dir, line));
+        let usual = capture_output(&mut cpcap(dir, line));
         let (code, is_reported) = watched(dir, line, &library);
         assert!(
             code == usual.code && !is_reported,
@@ -89,7 +89,7 @@ fn read_only_commands_have_no_side_effects() {
         &root(),
         &format!("exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}'"),
     );
-    let ran = said(bash.env("LD_PRELOAD", &library));
+    let ran = capture_output(bash.env("LD_PRELOAD", &library));
     assert!(ran.stderr.contains("watched: "), "{ran:?}");
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use std::os::unix::ffi::OsStrExt as _;
 use std::os::unix::fs::symlink;
 
-use super::{cpcap, faulty, healthy, said, shell};
+use super::{capture_output, cpcap, faulty, healthy, shell};
 use crate::common::{Dir, recorded};
 
 /// Every file is read under a memory limit. Links provide many names without using disk space.
@@ -33,7 +33,7 @@ fn very_many_files() {
         }
     }
     let script = "ulimit -v 4000000; exec \"$CPCAP\" lint . -q --format json --select yaml";
-    let ran = said(&mut shell(dir.path(), script));
+    let ran = capture_output(&mut shell(dir.path(), script));
     let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(report["summary"]["files"], count, "{}", ran.stderr);
 }
@@ -54,7 +54,7 @@ fn symlink_loops_terminate() {
         "table in",
         "lint --with in in/a.yaml",
     ] {
-        let ran = said(&mut cpcap(dir.path(), args));
+        let ran = capture_output(&mut cpcap(dir.path(), args));
         assert!(ran.stdout.contains(' '), "{args}: {ran:?}");
         // Only the unresolvable links are reported.
         for line in ran
@@ -68,12 +68,12 @@ fn symlink_loops_terminate() {
             );
         }
     }
-    let ran = said(&mut cpcap(dir.path(), "lint own.yaml"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint own.yaml"));
     assert!(
         ran.code == Some(2) && ran.stderr.contains("cannot read own.yaml: "),
         "{ran:?}"
     );
-    let ran = said(&mut cpcap(dir.path(), "lint --fix in/a.yaml in/again.yaml"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint --fix in/a.yaml in/again.yaml"));
     assert_eq!(ran.code, Some(0), "{ran:?}");
     assert!(ran.stdout.contains("in 1 file"), "{ran:?}");
 }
@@ -86,7 +86,7 @@ fn non_utf8_file_names() {
     for name in names {
         fs::write(dir.path().join(OsStr::from_bytes(name)), faulty()).unwrap();
     }
-    let ran = said(&mut cpcap(dir.path(), "lint . --format compact"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint . --format compact"));
     assert_eq!(ran.code, Some(1), "{ran:?}");
     let lines: Vec<&str> = ran.stdout.lines().collect();
     assert_eq!(lines.len(), 4, "{ran:?}");
@@ -106,10 +106,10 @@ fn non_utf8_file_names() {
         "lint . --format sarif",
         "lint . --write-baseline --baseline b.json",
     ] {
-        let ran = said(&mut cpcap(dir.path(), args));
+        let ran = capture_output(&mut cpcap(dir.path(), args));
         assert!(!ran.stderr.contains("b\nc"), "{args}: {ran:?}");
     }
-    let ran = said(&mut cpcap(dir.path(), "lint --fix ."));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(2), "{ran:?}");
     for name in ["a\\xFE.yaml", "a\\xFF.yaml"] {
         assert!(
@@ -123,7 +123,7 @@ fn non_utf8_file_names() {
     let text = |name: &[u8]| fs::read_to_string(dir.path().join(OsStr::from_bytes(name))).unwrap();
     assert_eq!(names.map(text), [faulty(), faulty(), healthy(), healthy()]);
     // Named on the command line, too.
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         "\"$CPCAP\" lint \"$(printf 'a\\377.yaml')\" --format compact; \"$CPCAP\" lint \"$(printf \
          'no\\377.yaml')\"",
@@ -140,13 +140,13 @@ fn files_with_maximum_length_names_can_be_fixed() {
     let dir = Dir::new();
     let name = format!("{}.yaml", "n".repeat(250));
     dir.write(&name, faulty());
-    let ran = said(&mut cpcap(dir.path(), "lint --fix ."));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(0), "{ran:?}");
     assert_eq!(
         fs::read_to_string(dir.path().join(name)).unwrap(),
         healthy()
     );
-    let ran = said(&mut cpcap(dir.path(), &format!("lint {}", "n".repeat(300))));
+    let ran = capture_output(&mut cpcap(dir.path(), &format!("lint {}", "n".repeat(300))));
     assert!(
         ran.code == Some(2) && ran.stderr.contains("cannot read nnn"),
         "{ran:?}"
@@ -158,7 +158,7 @@ fn a_deleted_working_directory() {
     let dir = Dir::with(&[("a.yaml", &healthy())]);
     let script = "mkdir gone && cd gone && rmdir ../gone && \"$CPCAP\"";
     for args in ["lint .", "lint a.yaml", "init", "rules", "config"] {
-        let ran = said(&mut shell(dir.path(), &format!("{script} {args}")));
+        let ran = capture_output(&mut shell(dir.path(), &format!("{script} {args}")));
         assert!(
             ran.code == Some(2) || ["rules", "config"].contains(&args),
             "{args}: {ran:?}"
@@ -166,7 +166,7 @@ fn a_deleted_working_directory() {
         drop(fs::remove_dir(dir.path().join("gone")));
     }
     let whole = dir.path().join("a.yaml");
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         &format!("{script} lint {}", whole.display()),
     ));

@@ -2,7 +2,7 @@
 
 use clap::CommandFactory as _;
 
-use super::{FAULTY, WRITERS, faulty, healthy, said, shell, user};
+use super::{FAULTY, WRITERS, capture_output, faulty, healthy, shell, user};
 use crate::commands::quiet::MORE;
 use crate::common::{Dir, recorded, root};
 use crate::output::widths::COMMANDS;
@@ -48,7 +48,7 @@ fn every_command_stays_within_its_memory_limit() {
         let dir = writer.dir();
         let script = format!("ulimit -v {SMALL}; exec \"$CPCAP\" {}", writer.args);
         assert_ne!(
-            said(&mut shell(dir.path(), &script)).code,
+            capture_output(&mut shell(dir.path(), &script)).code,
             Some(2),
             "{script}"
         );
@@ -149,7 +149,7 @@ fn too_little_memory_is_an_error() {
     dir.write("small.yaml", healthy());
     for args in READERS {
         let script = format!("ulimit -v 200000; exec \"$CPCAP\" {args}");
-        let ran = said(&mut shell(dir.path(), &script));
+        let ran = capture_output(&mut shell(dir.path(), &script));
         assert_eq!(ran.code, Some(2), "{args}: {ran:?}");
         assert!(
             ran.stderr.contains(
@@ -160,7 +160,7 @@ fn too_little_memory_is_an_error() {
         );
     }
     // The same input succeeds with a higher limit.
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         "ulimit -v 1000000; exec \"$CPCAP\" lint in",
     ));
@@ -174,14 +174,14 @@ fn file_size_is_limited() {
     let file = std::fs::File::create(dir.path().join("hole.yaml")).unwrap();
     file.set_len(1 << 40).unwrap();
     dir.write("a.yaml", faulty());
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         "ulimit -v 600000; exec \"$CPCAP\" lint hole.yaml a.yaml",
     ));
     assert_eq!(ran.code, Some(2), "{ran:?}");
     assert!(ran.stderr.contains("cannot read "), "{ran:?}");
     // Endless input must not exhaust memory.
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         "yes 'a: b' | (ulimit -v 600000; exec \"$CPCAP\" lint --max-file-size 8MiB -)",
     ));
@@ -205,7 +205,7 @@ fn a_small_stack_is_enough() {
     dir.write("a.yaml", faulty());
     for file in ["block.yaml", "flow.yaml", "json.yaml", "a.yaml"] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" lint {file}");
-        let ran = said(&mut shell(dir.path(), &script));
+        let ran = capture_output(&mut shell(dir.path(), &script));
         assert!(ran.code.is_some(), "{file}: {ran:?}");
     }
     // A readable object just below the nesting limit.
@@ -241,7 +241,7 @@ fn a_small_stack_is_enough() {
         ),
     ] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" {args}");
-        let ran = said(&mut shell(dir.path(), &script));
+        let ran = capture_output(&mut shell(dir.path(), &script));
         let findings = ran.stdout.clone() + &ran.stderr;
         assert!(
             ran.code == Some(0) && findings.contains(message) && !findings.contains("too-deep"),
@@ -260,17 +260,17 @@ fn without_threads_the_answer_is_the_same() {
             faulty().replace("name: a", &format!("name: a{n}")),
         );
     }
-    let usual = said(&mut user(
+    let usual = capture_output(&mut user(
         dir.path(),
         "exec \"$CPCAP\" lint . --format json",
     ));
-    let alone = said(&mut user(
+    let alone = capture_output(&mut user(
         dir.path(),
         "exec prlimit --nproc=1 \"$CPCAP\" lint . --format json",
     ));
     assert_eq!(usual.code, Some(1), "{}", usual.stderr);
     assert_eq!((usual.code, usual.stdout), (alone.code, alone.stdout));
-    let ran = said(&mut user(
+    let ran = capture_output(&mut user(
         dir.path(),
         "exec prlimit --nproc=1 \"$CPCAP\" lsp",
     ));
@@ -297,7 +297,7 @@ fn the_memory_estimate_counts_stdin_and_depends_on_the_command() {
         (700_000, "resolve a.yaml", "", 960),
     ] {
         let script = format!("ulimit -v {limit}; exec \"$CPCAP\" {args}");
-        let result = said(&mut shell(dir.path(), &script));
+        let result = capture_output(&mut shell(dir.path(), &script));
         let expected = format!(
             "cpcap: {prefix}not enough memory: 30 MiB of input requires about {required} MiB; pass \
              fewer manifests or raise the memory limit\n"

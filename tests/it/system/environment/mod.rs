@@ -222,17 +222,17 @@ fn is_root() -> bool {
 
 /// A process's exit code (`None` after a signal) and output.
 #[derive(Debug)]
-struct Said {
+struct ProcessOutput {
     code: Option<i32>,
     stdout: String,
     stderr: String,
 }
 
 #[track_caller]
-fn said(command: &mut Command) -> Said {
+fn capture_output(command: &mut Command) -> ProcessOutput {
     let output = command.output().unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let printed = Said {
+    let printed = ProcessOutput {
         code: output.status.code(),
         stdout: text(output.stdout),
         stderr: text(output.stderr),
@@ -335,7 +335,7 @@ fn every_writer_writes() {
     for writer in WRITERS {
         let dir = writer.dir();
         let before = contents(dir.path());
-        let ran = said(&mut cpcap(dir.path(), writer.args));
+        let ran = capture_output(&mut cpcap(dir.path(), writer.args));
         let after = contents(dir.path());
         assert_ne!(
             before.get(writer.file),

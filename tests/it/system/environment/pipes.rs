@@ -182,7 +182,7 @@ fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
     let script = "mkfifo slow; : > log
         (for _ in $(seq 600); do grep -q working log && break; sleep 0.1; done; cat a.yaml > slow) &
         CI= TERM=xterm script -qec '\"$CPCAP\" table -f csv slow' /dev/null >> log; cat log";
-    let terminal = super::said(&mut shell(dir.path(), script)).stdout;
+    let terminal = super::capture_output(&mut shell(dir.path(), script)).stdout;
     let (status, output) = terminal.rsplit_once("\r\x1b[K").expect(&terminal);
     assert!(status.starts_with("\r\x1b[Ktable: working ("), "{status:?}");
     let expected = dir.run(&["table", "-f", "csv", "a.yaml"]).stdout;

@@ -5,7 +5,7 @@ use std::process::Command;
 use clap::CommandFactory as _;
 use cpcap::base::model::time::Time;
 
-use super::{FAULTY, cpcap, quiet_world, reads_well, reads_well_all, said};
+use super::{FAULTY, capture_output, cpcap, quiet_world, reads_well, reads_well_all};
 use crate::commands::quiet::MORE;
 use crate::common::{Dir, root, run_in, run_to};
 use crate::output::widths::COMMANDS;
@@ -68,7 +68,7 @@ fn locales_and_time_zones_do_not_affect_output() {
         "lint no-such-file.yaml",
         "lint a.yaml --no-such-flag",
     ] {
-        let usual = said(&mut cpcap(dir.path(), args));
+        let usual = capture_output(&mut cpcap(dir.path(), args));
         for (language, zone) in [
             ("tr_TR.UTF-8", "Pacific/Kiritimati"),
             ("C", "Pacific/Pago_Pago"),
@@ -80,7 +80,7 @@ fn locales_and_time_zones_do_not_affect_output() {
             for name in ["LANG", "LC_ALL", "LC_TIME", "LC_NUMERIC", "LANGUAGE"] {
                 command.env(name, language);
             }
-            let other = said(command.env("TZ", zone));
+            let other = capture_output(command.env("TZ", zone));
             assert_eq!(
                 (usual.code, &usual.stdout, &usual.stderr),
                 (other.code, &other.stdout, &other.stderr),

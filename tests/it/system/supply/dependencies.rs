@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::{file, passed, ran, replaced, said, tool};
+use super::{combined_output, file, passed, ran, replaced, tool};
 use crate::common::{Dir, root};
 
 /// Also checks that each list in `deny.toml` is enforced.
@@ -24,7 +24,7 @@ fn dependencies_satisfy_deny_toml() {
     };
     let config = file("deny.toml");
     let allowed = check(&config);
-    assert!(allowed.status.success(), "{}", said(&allowed));
+    assert!(allowed.status.success(), "{}", combined_output(&allowed));
     let registry = "\"https://github.com/rust-lang/crates.io-index\"";
     for (from, to, code) in [
         ("\"MIT\", ", "", "error[rejected]"),
@@ -34,7 +34,7 @@ fn dependencies_satisfy_deny_toml() {
         ("\"Zlib\"", "\"Zlib\", \"ISC\"", "error[license-not-"),
     ] {
         let rejected = check(&replaced(&config, from, to));
-        let output = said(&rejected);
+        let output = combined_output(&rejected);
         assert!(!rejected.status.success(), "{from}");
         assert!(output.contains(code), "{from}: {output}");
     }
@@ -84,7 +84,7 @@ fn advisories_can_be_checked_offline() {
             .arg(dir.path().join("deny.toml"))
             .args(["check", "advisories"]);
         let output = ran(&mut command);
-        (output.status.success(), said(&output))
+        (output.status.success(), combined_output(&output))
     };
     let (passes, printed) = check("no-dependency-of-cpcap");
     assert!(passes, "{printed}");

@@ -42,7 +42,7 @@ fn ran(command: &mut Command) -> Output {
     command.output().unwrap()
 }
 
-fn said(output: &Output) -> String {
+fn combined_output(output: &Output) -> String {
     let streams = [&output.stdout[..], &output.stderr[..]].concat();
     String::from_utf8_lossy(&streams).into_owned()
 }
@@ -50,7 +50,11 @@ fn said(output: &Output) -> String {
 #[track_caller]
 fn passed(command: &mut Command) -> Vec<u8> {
     let output = ran(command);
-    assert!(output.status.success(), "{command:?}\n{}", said(&output));
+    assert!(
+        output.status.success(),
+        "{command:?}\n{}",
+        combined_output(&output)
+    );
     output.stdout
 }
 
@@ -155,9 +159,9 @@ fn workflows_and_the_dockerfile_pass_their_linters() {
     passed(actionlint.arg("-no-color"));
     let output = ran(actionlint.arg(dir.path().join(".github/workflows/ci.yml")));
     assert!(
-        said(&output).contains("potentially untrusted"),
+        combined_output(&output).contains("potentially untrusted"),
         "{}",
-        said(&output)
+        combined_output(&output)
     );
     let mut zizmor = tool("zizmor");
     zizmor.args(["--offline", "--no-progress", "--color=never"]);
@@ -168,15 +172,19 @@ fn workflows_and_the_dockerfile_pass_their_linters() {
         .args(["--offline", "--no-progress", "--color=never"])
         .arg(dir.path()));
     assert!(
-        said(&output).contains("error[template-injection]"),
+        combined_output(&output).contains("error[template-injection]"),
         "{}",
-        said(&output)
+        combined_output(&output)
     );
     let mut hadolint = tool("hadolint");
     passed(hadolint.arg("packages/Dockerfile"));
     dir.write("Dockerfile", "FROM rust\nRUN cd /tmp && sudo true\n");
     let output = ran(hadolint.arg(dir.path().join("Dockerfile")));
-    assert!(said(&output).contains("DL3004"), "{}", said(&output));
+    assert!(
+        combined_output(&output).contains("DL3004"),
+        "{}",
+        combined_output(&output)
+    );
 }
 
 /// The targets that the release workflow builds.

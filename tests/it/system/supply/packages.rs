@@ -7,7 +7,7 @@ use std::process::Command;
 use regex::bytes;
 use serde_json::{Value, json};
 
-use super::{TARGET, built, file, json, metadata, names, package, passed, ran, said};
+use super::{TARGET, built, combined_output, file, json, metadata, names, package, passed, ran};
 use crate::common::{Dir, root};
 use crate::system::ci::yaml;
 
@@ -292,7 +292,7 @@ fn the_wheel_installs_and_lints() {
             .arg("testdata/examples/profile.yaml")
             .env_clear();
         let output = ran(&mut command);
-        (output.status.code(), said(&output))
+        (output.status.code(), combined_output(&output))
     };
     let installed = lint(&bin.join("cpcap"));
     assert_eq!(installed.0, Some(1), "{}", installed.1);
@@ -333,7 +333,12 @@ fn packaging_accepts_any_timestamp_and_reports_errors_in_one_line() {
         (["krew", "missing", "cpcap", "v1"], "1", "No such file"),
     ] {
         let output = run(&args, epoch);
-        assert_eq!(output.status.code(), Some(2), "{args:?}: {}", said(&output));
+        assert_eq!(
+            output.status.code(),
+            Some(2),
+            "{args:?}: {}",
+            combined_output(&output)
+        );
         let text = String::from_utf8_lossy(&output.stderr);
         // Cargo may first report that it is waiting for a lock.
         let last = text.lines().last().unwrap_or_default();
@@ -341,7 +346,7 @@ fn packaging_accepts_any_timestamp_and_reports_errors_in_one_line() {
         assert!(!text.contains("Traceback"), "{text}");
     }
     let output = run(&["archive", "cpcap", "x86_64-pc-windows-msvc", "."], "0");
-    assert!(output.status.success(), "{}", said(&output));
+    assert!(output.status.success(), "{}", combined_output(&output));
 }
 
 /// Runs the release scripts on a placeholder program, which builds in seconds.

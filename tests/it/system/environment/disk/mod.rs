@@ -10,7 +10,8 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use super::{
-    WRITERS, Writer, contents, cpcap, faulty, healthy, is_root, no_halves, said, shell, user,
+    WRITERS, Writer, capture_output, contents, cpcap, faulty, healthy, is_root, no_halves, shell,
+    user,
 };
 use crate::common::Dir;
 
@@ -32,7 +33,7 @@ fn a_full_disk_changes_nothing() {
             }
             let before = contents(dir.path());
             let script = format!("ulimit -f {blocks}; exec \"$CPCAP\" {}", writer.args);
-            let ran = said(&mut shell(dir.path(), &script));
+            let ran = capture_output(&mut shell(dir.path(), &script));
             let after = contents(dir.path());
             // Short output may fit.
             if blocks == 1 && ran.code != Some(2) && !writer.changes {
@@ -89,7 +90,7 @@ all
         .output()
         .is_ok_and(|output| output.status.success());
     println!("a disk of its own: {can_mount}");
-    let reports = |writer: &Writer, ran: &super::Said| {
+    let reports = |writer: &Writer, ran: &super::ProcessOutput| {
         let name = writer.file.split('/').next().unwrap();
         ran.stderr.contains(&format!("cannot write {name}"))
             && ran.stderr.contains("no space left on device")
@@ -100,7 +101,7 @@ all
             dir.write(writer.file, "before\n".repeat(1000));
         }
         let before = contents(dir.path());
-        let ran = said(cpcap(dir.path(), writer.args).env("LD_PRELOAD", &library));
+        let ran = capture_output(cpcap(dir.path(), writer.args).env("LD_PRELOAD", &library));
         assert!(
             ran.code == Some(2) && reports(writer, &ran),
             "{}: {ran:?}",
@@ -124,7 +125,7 @@ all
             .env("CPCAP", env!("CARGO_BIN_EXE_cpcap"))
             .env("ARGS", writer.args)
             .env("BEFORE", before);
-        let ran = said(&mut command);
+        let ran = capture_output(&mut command);
         let parts: Vec<&str> = ran.stdout.split("--\n").collect();
         assert!(
             parts.len() > 2
@@ -184,7 +185,7 @@ fn unusual_outputs_are_complete_or_unchanged() {
         set(dir.path(), 0o555);
         for blocks in [0, 1] {
             let script = format!("ulimit -f {blocks}; {ARGS}");
-            let ran = said(&mut user(dir.path(), &script));
+            let ran = capture_output(&mut user(dir.path(), &script));
             set(&out, 0o666);
             let after = fs::read_to_string(&out).unwrap();
             set(&out, mode);
@@ -195,7 +196,7 @@ fn unusual_outputs_are_complete_or_unchanged() {
             );
             assert_eq!(after, before, "{blocks}, {mode:o}");
         }
-        let ran = said(&mut user(dir.path(), ARGS));
+        let ran = capture_output(&mut user(dir.path(), ARGS));
         set(dir.path(), 0o755);
         set(&out, 0o666);
         let after = fs::read_to_string(&out).unwrap();
@@ -208,14 +209,14 @@ fn unusual_outputs_are_complete_or_unchanged() {
     symlink("../in/./out", dir.path().join("in/next")).unwrap();
     let before = contents(dir.path());
     for blocks in [0, 1] {
-        let ran = said(&mut shell(
+        let ran = capture_output(&mut shell(
             dir.path(),
             &format!("ulimit -f {blocks}; {ARGS}"),
         ));
         assert_eq!(ran.code, Some(2), "{ran:?}");
         assert_eq!(before, contents(dir.path()));
     }
-    let ran = said(&mut shell(dir.path(), ARGS));
+    let ran = capture_output(&mut shell(dir.path(), ARGS));
     assert_eq!(ran.code, Some(1), "{ran:?}");
     assert!(dir.path().join("out.json").is_symlink());
     assert!(dir.path().join("in/next").is_symlink());
@@ -223,7 +224,7 @@ fn unusual_outputs_are_complete_or_unchanged() {
     // A symlink loop.
     let dir = Dir::with(&[("a.yaml", &faulty())]);
     symlink("out.json", dir.path().join("out.json")).unwrap();
-    let ran = said(&mut shell(dir.path(), ARGS));
+    let ran = capture_output(&mut shell(dir.path(), ARGS));
     assert!(
         ran.code == Some(2) && ran.stderr.contains("symbolic links"),
         "{ran:?}"
@@ -241,7 +242,7 @@ fn a_limit_on_standard_output_is_an_error() {
         "explain yaml/too-deep",
     ] {
         let script = format!("ulimit -f 0; exec \"$CPCAP\" {args} > out.txt");
-        let ran = said(&mut shell(dir.path(), &script));
+        let ran = capture_output(&mut shell(dir.path(), &script));
         assert!(
             ran.code == Some(2)
                 && ran
@@ -260,7 +261,7 @@ fn output_can_be_written_to_devices() {
         "lint a.yaml --format json=/dev/full",
         "lint a.yaml --write-baseline --baseline /dev/full",
     ] {
-        let ran = said(&mut cpcap(dir.path(), args));
+        let ran = capture_output(&mut cpcap(dir.path(), args));
         assert_eq!(ran.code, Some(2), "{args}");
         assert!(
             ran.stderr
@@ -268,9 +269,9 @@ fn output_can_be_written_to_devices() {
             "{args}: {ran:?}"
         );
     }
-    let ran = said(&mut cpcap(dir.path(), "lint a.yaml -q -o /dev/stdout"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint a.yaml -q -o /dev/stdout"));
     assert!(ran.stdout.contains("unknown-update-strategy"), "{ran:?}");
-    let ran = said(&mut cpcap(dir.path(), "lint a.yaml -o /dev/null"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint a.yaml -o /dev/null"));
     assert_eq!(ran.code, Some(1), "{ran:?}");
     // Standard output and standard error, both full.
     for script in [
@@ -281,7 +282,7 @@ fn output_can_be_written_to_devices() {
         "\"$CPCAP\" help lint > /dev/full",
         "\"$CPCAP\" lint -h > /dev/full",
     ] {
-        let ran = said(&mut shell(dir.path(), script));
+        let ran = capture_output(&mut shell(dir.path(), script));
         assert_eq!(ran.code, Some(2), "{script}: {ran:?}");
         assert!(
             ran.stderr
@@ -289,7 +290,7 @@ fn output_can_be_written_to_devices() {
             "{script}: {ran:?}"
         );
     }
-    let ran = said(&mut shell(
+    let ran = capture_output(&mut shell(
         dir.path(),
         "\"$CPCAP\" lint no-such-file 2> /dev/full",
     ));
@@ -312,7 +313,7 @@ fn permission_errors() {
         let script = format!("exec \"$CPCAP\" {}", writer.args);
         let dir = run();
         assert_ne!(
-            said(&mut user(dir.path(), &script)).code,
+            capture_output(&mut user(dir.path(), &script)).code,
             Some(2),
             "{script}"
         );
@@ -321,7 +322,7 @@ fn permission_errors() {
         let dir = run();
         mode(dir.path(), 0o555);
         let before = contents(dir.path());
-        let ran = said(&mut user(dir.path(), &script));
+        let ran = capture_output(&mut user(dir.path(), &script));
         mode(dir.path(), 0o777);
         assert_eq!((ran.code, &before), (Some(2), &contents(dir.path())));
         assert!(
@@ -339,7 +340,7 @@ fn permission_errors() {
             let dir = run();
             mode(&dir.path().join("a.yaml"), bits);
             let before = contents(dir.path());
-            let ran = said(&mut user(dir.path(), &script));
+            let ran = capture_output(&mut user(dir.path(), &script));
             assert_eq!((ran.code, &before), (Some(2), &contents(dir.path())));
             let reason = if bits == 0o444 {
                 "the file is read-only"
@@ -356,7 +357,7 @@ fn permission_errors() {
         // An unreadable file and an unreadable directory.
         let dir = run();
         mode(&dir.path().join("a.yaml"), 0);
-        let ran = said(&mut user(dir.path(), &script));
+        let ran = capture_output(&mut user(dir.path(), &script));
         assert!(
             ran.code == Some(2) && ran.stderr.contains("a.yaml: permission denied"),
             "{ran:?}"
@@ -367,7 +368,7 @@ fn permission_errors() {
         mode(&dir.path().join("a.yaml"), 0o644);
         mode(dir.path(), 0o555);
         let script = format!("exec \"$CPCAP\" {}", writer.args);
-        let ran = said(&mut user(dir.path(), &script));
+        let ran = capture_output(&mut user(dir.path(), &script));
         mode(dir.path(), 0o755);
         assert!(
             ran.code == Some(2) && ran.stderr.contains("cannot write "),
@@ -380,7 +381,7 @@ fn permission_errors() {
     let dir = Dir::with(&[("a.yaml", &faulty()), ("out.txt", &"before".repeat(999))]);
     mode(&dir.path().join("out.txt"), 0o666);
     mode(dir.path(), 0o555);
-    let ran = said(&mut user(
+    let ran = capture_output(&mut user(
         dir.path(),
         "exec \"$CPCAP\" lint a.yaml -o out.txt",
     ));
@@ -403,7 +404,7 @@ fn a_changed_file_keeps_its_owner() {
         std::os::unix::fs::chown(&real, Some(54321), Some(12345)).unwrap();
     }
     let before = fs::metadata(&real).unwrap();
-    let ran = said(&mut cpcap(dir.path(), "lint --fix link.yaml"));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint --fix link.yaml"));
     let after = fs::metadata(&real).unwrap();
     assert_eq!(fs::read_to_string(&real).unwrap(), healthy(), "{ran:?}");
     assert!(dir.path().join("link.yaml").is_symlink());
@@ -491,7 +492,7 @@ fn a_non_utf8_name_does_not_overwrite_another_file() {
     let dir = Dir::with(&[("a\\xFF.yaml", &faulty())]);
     let odd = dir.path().join(OsStr::from_bytes(b"a\xFF.yaml"));
     fs::write(&odd, faulty()).unwrap();
-    let ran = said(&mut cpcap(dir.path(), "lint --fix ."));
+    let ran = capture_output(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(2), "{ran:?}");
     assert!(
         ran.stderr

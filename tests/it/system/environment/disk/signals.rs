@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
-use super::super::{contents, cpcap, faulty, healthy, said, shell};
+use super::super::{capture_output, contents, cpcap, faulty, healthy, shell};
 use super::many;
 use crate::common::Dir;
 
@@ -165,7 +165,7 @@ fn signals_leave_no_partial_files() {
                 );
             }
             // Leftover files do not block the next run.
-            let ran = said(&mut cpcap(dir.path(), "lint --fix -q ."));
+            let ran = capture_output(&mut cpcap(dir.path(), "lint --fix -q ."));
             assert_eq!(ran.code, Some(0), "{ran:?}");
         }
     }
