@@ -1,6 +1,6 @@
 //! What happens to one worker pool, and why.
 
-use super::state::NodeRange;
+use super::range::NodeRange;
 use crate::base::source::Place;
 
 /// What happens to the existing nodes of a pool. Zones can shrink independently of it.

@@ -7,7 +7,8 @@ use super::change::{
     CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, ZoneChange,
 };
 use super::operations::RequestedOperations;
-use super::state::{NodeRange, PoolView, ShootState};
+use super::range::NodeRange;
+use super::state::{PoolView, ShootState};
 use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
 use crate::gardener::apply::field_at;

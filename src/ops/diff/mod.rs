@@ -12,6 +12,7 @@ mod node_planner;
 mod nodes;
 mod objects;
 mod open_questions;
+mod question;
 mod rendering;
 mod shadows;
 mod shoots;
@@ -39,7 +40,7 @@ pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
 };
-pub use open_questions::{OpenQuestion, OpenReason};
+pub use question::{OpenQuestion, OpenReason};
 pub(crate) use unanalyzed::UnanalyzedField;
 pub use verdict::ChangeVerdict;
 

@@ -12,6 +12,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
+use crate::analysis::uses::in_use;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
@@ -23,7 +24,7 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 use crate::ops::diff::inherited::{self, compare_names};
-use crate::ops::diff::open_questions::{OpenQuestion, removes_entries};
+use crate::ops::diff::question::OpenQuestion;
 use crate::ops::diff::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
@@ -421,6 +422,28 @@ fn find_orphan_risks<'m>(
         .filter(|shoot| at_risk.contains(&shoot.name_at()))
         .collect();
     (!shoots.is_empty()).then(|| (risks, OpenQuestion::missing_profiles(job.item, &shoots)))
+}
+
+/// Whether a profile loses something that Shoots may use.
+pub(super) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
+    let is_child =
+        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
+    match (
+        pair.state,
+        pair.old.and_then(|item| item.body.profile()),
+        pair.new.and_then(|item| item.body.profile()),
+    ) {
+        (ChangeState::Removed, Some(_), _) => true,
+        (ChangeState::Changed, Some(old), Some(new)) => {
+            // A NamespacedCloudProfile may inherit capability definitions.
+            let has_capabilities =
+                !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
+            // Admission checks the provider type on every Shoot update.
+            in_use::depends_on_shoots(old, new, has_capabilities)
+                || *old.provider_type != *new.provider_type
+        }
+        _ => false,
+    }
 }
 
 /// Returns a Shoot as a user of its profile, unless it is new or switches profiles.

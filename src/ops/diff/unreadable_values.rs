@@ -10,7 +10,7 @@ use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::base::model::path::FieldPath;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
-use crate::ops::diff::open_questions::{OpenQuestion, OpenReason};
+use crate::ops::diff::question::{OpenQuestion, OpenReason};
 
 /// An object and the path of an unreadable value.
 type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);

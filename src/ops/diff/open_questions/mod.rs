@@ -4,98 +4,13 @@ mod unnamed_versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing, ObjectId};
+use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::references::refers_to_profile;
-use crate::analysis::uses::{UsageIndex, in_use};
-use crate::base::finding::Subject;
-use crate::base::model::object::qualified_name;
+use crate::analysis::uses::UsageIndex;
 use crate::base::source::{FileId, Place};
-use crate::ops::diff::ChangeState;
-use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
-
-/// Missing information on which the verdict depends.
-#[derive(Clone, Debug)]
-pub struct OpenQuestion {
-    /// What is missing.
-    pub why: OpenReason,
-    /// The affected profile, or the ambiguous name.
-    pub subject: Subject,
-    /// The locations of the affected objects or removed versions.
-    pub places: Vec<Place>,
-    /// The locations of the referencing objects, worker pools or unreadable values.
-    pub users: Vec<Place>,
-}
-
-/// The reason why a verdict is uncertain.
-#[derive(Clone, Debug)]
-pub enum OpenReason {
-    /// Several objects have the same name, and cannot be paired between the revisions.
-    Pairing(AmbiguousPairing),
-    /// A reference matches several equally near profiles.
-    Reference,
-    /// Shoots whose NamespacedCloudProfile is missing may use a removed entry, or be at risk. Holds
-    /// the qualified names of the missing profiles.
-    MissingProfiles(Vec<String>),
-    /// An entry is removed, and the input has no Shoots from the profile's landscape.
-    NoShoots {
-        /// Whether the change removes the last Shoots.
-        removed: bool,
-        /// Whether there are Shoots, but nearer to another profile of the same name.
-        elsewhere: bool,
-    },
-    /// An entry is removed together with the objects that use it, which must be deleted first.
-    RemovedUsers,
-    /// Shoots that omit or abbreviate a version may be running one that is removed.
-    UnnamedVersions {
-        /// Descriptions of the removed versions.
-        versions: Vec<String>,
-        /// Whether these are image versions of worker pools, rather than Kubernetes versions.
-        by_pools: bool,
-    },
-    /// Relevant values could not be read. Holds their paths and objects.
-    Unreadable(Vec<String>),
-}
-
-impl OpenQuestion {
-    pub(super) fn pairing(group: &AmbiguousGroup<'_>) -> Self {
-        let ambiguous = AmbiguousPairing::new(group);
-        Self {
-            subject: ambiguous.subject.clone(),
-            places: [
-                &ambiguous.old[..],
-                &ambiguous.new,
-                ambiguous.beside.as_slice(),
-            ]
-            .concat(),
-            users: Vec::new(),
-            why: OpenReason::Pairing(ambiguous),
-        }
-    }
-
-    /// Asks whether the missing NamespacedCloudProfiles of `orphans` inherit from `profile`.
-    pub(super) fn missing_profiles(
-        profile: &DecodedObject<'_>,
-        orphans: &[&DecodedObject<'_>],
-    ) -> Self {
-        let names = orphans
-            .iter()
-            .filter_map(|shoot| qualified_profile_name(shoot));
-        let names: BTreeSet<String> = names.collect();
-        Self {
-            why: OpenReason::MissingProfiles(names.into_iter().collect()),
-            subject: (**profile.subject()).clone(),
-            places: vec![profile.name_at()],
-            users: orphans.iter().map(|shoot| shoot.name_at()).collect(),
-        }
-    }
-
-    /// Whether all affected objects are in the same file.
-    #[must_use]
-    pub fn is_in_one_file(&self) -> bool {
-        (self.places.windows(2)).all(|pair| pair[0].file == pair[1].file)
-    }
-}
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects, removes_entries};
+use crate::ops::diff::question::{OpenQuestion, OpenReason};
 
 /// Returns a question for each ambiguous group that includes a selected file.
 pub(super) fn find_unpaired_objects(
@@ -218,15 +133,6 @@ fn find_duplicate_shoots<'a>(
         .collect()
 }
 
-/// The qualified name of a Shoot's NamespacedCloudProfile, such as `garden-a/own`.
-fn qualified_profile_name(shoot: &DecodedObject<'_>) -> Option<String> {
-    let ObjectSpec::Shoot(reference) = &shoot.body else {
-        return None;
-    };
-    let name = *(*reference)?.name;
-    Some(qualified_name(shoot.object.namespace(), name))
-}
-
 /// Whether any selected profile loses something that Shoots may use.
 pub(super) fn any_removes_entries(pairs: &[ObjectPair<'_>]) -> bool {
     pairs
@@ -253,26 +159,4 @@ fn find_removed_users<'a>(
         .filter(|(id, _)| removed.contains(id))
         .collect();
     (!users.is_empty()).then(|| users.into_values().collect())
-}
-
-/// Whether a profile loses something that Shoots may use.
-pub(super) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
-    let is_child =
-        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
-    match (
-        pair.state,
-        pair.old.and_then(|item| item.body.profile()),
-        pair.new.and_then(|item| item.body.profile()),
-    ) {
-        (ChangeState::Removed, Some(_), _) => true,
-        (ChangeState::Changed, Some(old), Some(new)) => {
-            // A NamespacedCloudProfile may inherit capability definitions.
-            let has_capabilities =
-                !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
-            // Admission checks the provider type on every Shoot update.
-            in_use::depends_on_shoots(old, new, has_capabilities)
-                || *old.provider_type != *new.provider_type
-        }
-        _ => false,
-    }
 }

@@ -1,0 +1,81 @@
+//! The number of nodes that a pool can have.
+
+use std::fmt;
+use std::iter::Sum;
+use std::ops::AddAssign;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::model::shoot::Worker;
+
+/// The bounds of a node count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, JsonSchema)]
+pub(crate) struct NodeRange {
+    /// The lowest number of nodes.
+    pub minimum: u64,
+    /// The highest number of nodes.
+    pub maximum: u64,
+}
+
+impl NodeRange {
+    pub(crate) fn exactly(count: u64) -> Self {
+        Self {
+            minimum: count,
+            maximum: count,
+        }
+    }
+
+    /// `3–9 nodes`, `up to 5 nodes` or `1 node`.
+    pub(crate) fn describe(self) -> String {
+        let noun = if self.maximum == 1 { "node" } else { "nodes" };
+        match (self.minimum, self.maximum) {
+            (_, 0) => "no nodes".to_owned(),
+            (0, maximum) => format!("up to {maximum} {noun}"),
+            _ => format!("{self} {noun}"),
+        }
+    }
+
+    pub(super) fn read(worker: &Worker<'_>) -> Self {
+        let count = |value: Option<i64>| value.and_then(|value| u64::try_from(value).ok());
+        Self {
+            minimum: count(*worker.minimum).unwrap_or(0),
+            maximum: count(*worker.maximum).unwrap_or(0),
+        }
+    }
+
+    /// The share of the zone at `index`. The first zones get the remainder.
+    pub(super) fn share(self, index: u64, zones: u64) -> Self {
+        let share = |value: u64| value / zones + u64::from(index < value % zones);
+        Self {
+            minimum: share(self.minimum),
+            maximum: share(self.maximum),
+        }
+    }
+}
+
+/// `3–9`, or `3` if the bounds are equal.
+impl fmt::Display for NodeRange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.minimum == self.maximum {
+            self.minimum.fmt(f)
+        } else {
+            write!(f, "{}–{}", self.minimum, self.maximum)
+        }
+    }
+}
+
+impl AddAssign for NodeRange {
+    fn add_assign(&mut self, other: Self) {
+        self.minimum = self.minimum.saturating_add(other.minimum);
+        self.maximum = self.maximum.saturating_add(other.maximum);
+    }
+}
+
+impl Sum for NodeRange {
+    fn sum<I: Iterator<Item = Self>>(ranges: I) -> Self {
+        let mut total = Self::default();
+        ranges.for_each(|range| total += range);
+        total
+    }
+}
