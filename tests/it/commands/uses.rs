@@ -211,6 +211,7 @@ fn a_closed_pipe_is_success() {
         let args = ["uses", "testdata/uses", "--format", &format];
         let now = cpcap::base::model::time::Time::from_unix(0);
         let (exit, stderr) = run_to(&root(), &args, &mut Closed, now);
-        assert_eq!((exit.code(), stderr.len()), (0, 0), "{format}");
+        let (_, usual_stderr) = run_to(&root(), &args, &mut Vec::new(), now);
+        assert_eq!((exit.code(), stderr), (0, usual_stderr), "{format}");
     }
 }

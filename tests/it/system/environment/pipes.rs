@@ -79,11 +79,7 @@ fn the_pipe_may_close_at_any_byte() {
         for left in places(length) {
             let (stopped, taken, message) = run(&args, left, BROKEN_PIPE);
             assert_eq!(taken, left, "{line}");
-            // A failing run may end before it prints the reason.
-            assert!(
-                stopped == code || (stopped == 0 && code != 2) || (code == 2 && stopped != 1),
-                "{line}: {stopped} instead of {code} after {left} bytes"
-            );
+            assert_eq!(stopped, code, "{line} after {left} bytes");
             assert!(
                 message.len() <= output.len() && !message.contains("cannot write"),
                 "{line} after {left} bytes: {message}"
