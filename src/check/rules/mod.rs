@@ -26,7 +26,8 @@ macro_rules! rule {
     };
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident, $reads:expr) => {
         #[doc = $summary]
-        pub(crate) static RULE: $crate::check::rules::Rule = {
+        #[allow(unreachable_pub, reason = "released where the rule's module is public")]
+        pub static RULE: $crate::check::rules::Rule = {
             #[allow(unused_imports)]
             use $crate::check::rules::{FieldDependencies::*, RuleCheck::*};
             $crate::check::rules::Rule {

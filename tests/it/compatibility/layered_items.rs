@@ -5,6 +5,7 @@
 paths! {
     cpcap { analysis, base, check, config, diff, effective, finding, fix, gardener, impact, lint,
         maintain, maintenance, matching, model, ops, resolution, resolve, retire, source, uses }
+    cpcap::check::rules::provider::no_artifact { RULE }
     cpcap::analysis { Manifests, Snapshot, Uncertainty }
     cpcap::analysis::impact { AffectedPool, ArtifactReplacement, Impact, ImpactCause, ImpactDetail,
         ImpactEntry, ImpactEntryKind, ImpactKind, ImpactMerger, MissingUpgradePath, ProfileRevision,
