@@ -26,8 +26,8 @@ use std::time::{Duration, Instant};
 use fastrand::Rng;
 use targets::{TARGETS, Target, trees};
 
-/// The time limit for one input.
-const LONG: Duration = Duration::from_secs(if cfg!(debug_assertions) { 10 } else { 1 });
+/// The time limit for one input, in an optimised build.
+const LONG: Duration = Duration::from_secs(1);
 
 fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();

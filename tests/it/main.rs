@@ -2,7 +2,6 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stdout)]
 
 mod analysis;
-mod cases;
 mod commands;
 mod common;
 mod compatibility;
@@ -13,4 +12,6 @@ mod output;
 mod properties;
 mod providers;
 mod rules;
+#[path = "../support/mod.rs"]
+mod support;
 mod system;

@@ -6,8 +6,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use crate::common::cases::{git, run_page};
-use crate::common::{Dir, root};
+use crate::common::{Dir, git, root};
 
 const SIGTERM: i32 = 15;
 
@@ -17,24 +16,6 @@ fn fixture(name: &str) -> String {
 
 fn read(dir: &Dir, name: &str) -> String {
     fs::read_to_string(dir.path().join(name)).unwrap()
-}
-
-#[test]
-#[ignore = "requires kustomize"]
-fn kustomize_sources() {
-    run_page(&root().join("testdata/sources/kustomize.md"));
-}
-
-#[test]
-#[ignore = "requires helm"]
-fn helm_sources() {
-    run_page(&root().join("testdata/sources/helm.md"));
-}
-
-#[test]
-#[ignore = "requires helm and kustomize"]
-fn flux_sources() {
-    run_page(&root().join("testdata/sources/flux.md"));
 }
 
 /// Runs the commands of the rollout guide in `dir`, with the Shoots in an export outside of it.

@@ -245,9 +245,9 @@ pub fn sample_cases(name: &str) -> Vec<Value> {
     cases(name).into_iter().step_by(step(8)).collect()
 }
 
-/// Whether to run all cases. Debug builds run a sample unless `CPCAP_ALL_CASES` is set.
+/// Whether to run all cases. Tests run a sample unless `CPCAP_ALL_CASES` is set.
 pub fn all_cases() -> bool {
-    !cfg!(debug_assertions) || std::env::var_os("CPCAP_ALL_CASES").is_some()
+    std::env::var_os("CPCAP_ALL_CASES").is_some()
 }
 
 /// The sampling interval: 1 when all cases run, otherwise `slow_build_factor`.

@@ -6,7 +6,7 @@ use cpcap::cli::Exit;
 use regex::Regex;
 use serde_json::{Value, json};
 
-use crate::common::cases::git;
+use crate::common::git;
 use crate::common::{Dir, root};
 
 fn fixture(name: &str) -> String {

@@ -105,17 +105,3 @@ fn diff_names_an_unrendered_patch_in_every_format() {
         );
     }
 }
-
-#[test]
-#[ignore = "requires helm and kustomize"]
-fn transcripts_with_real_renderers() {
-    for page in [
-        "dropped-resource.md",
-        "flux.md",
-        "helm.md",
-        "init.md",
-        "kustomize.md",
-    ] {
-        crate::common::cases::run_page(&root().join("testdata/check").join(page));
-    }
-}

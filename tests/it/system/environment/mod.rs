@@ -14,7 +14,7 @@ use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 use crate::commands::quiet::MORE;
-use crate::common::cases::git;
+use crate::common::git;
 use crate::common::{Dir, Ran, formats};
 use crate::output::widths::COMMANDS;
 

@@ -9,24 +9,18 @@
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use super::{Dir, files_below, golden, root, run_in};
+use crate::support::{Dir, compare_golden, files_below, git, root, run_in};
 
-/// Runs each `case.md` below `testdata/cases/AREA` in a copy of its directory.
-pub fn run_area(area: &str) {
-    let mut cases = files_below(&format!("testdata/cases/{area}"));
-    cases.retain(|path| path.ends_with("case.md"));
-    assert!(!cases.is_empty(), "no cases in {area}");
-    for case in cases {
-        let (dir, inputs) = (Dir::new(), case.parent().unwrap());
-        copy_files(inputs, inputs, &dir);
-        golden(&case, &replay(&fs::read_to_string(&case).unwrap(), &dir));
-    }
+/// Runs a `case.md` in a copy of its directory.
+pub fn run_case(case: &Path) -> Result<(), String> {
+    let (dir, inputs) = (Dir::new(), case.parent().unwrap());
+    copy_files(inputs, inputs, &dir);
+    compare_golden(case, &replay(&fs::read_to_string(case).unwrap(), &dir))
 }
 
-/// Runs the examples of a documentation page, on copies of the `testdata` paths that they name.
-pub fn run_page(page: &Path) {
+/// Runs the examples of a page, on copies of the `testdata` paths that they name.
+pub fn run_page(page: &Path) -> Result<(), String> {
     let (dir, text) = (Dir::new(), fs::read_to_string(page).unwrap());
     let commands = text.lines().filter(|line| line.starts_with("$ "));
     for word in commands.flat_map(str::split_whitespace) {
@@ -35,7 +29,7 @@ pub fn run_page(page: &Path) {
             copy_files(&path, &root(), &dir);
         }
     }
-    golden(page, &replay(&text, &dir));
+    compare_golden(page, &replay(&text, &dir))
 }
 
 fn copy_files(source: &Path, relative_to: &Path, dir: &Dir) {
@@ -112,20 +106,4 @@ fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String
         0 => ran.stdout + &ran.stderr,
         code => format!("{}{}[exit code {code}]\n", ran.stdout, ran.stderr),
     }
-}
-
-/// Runs git with a fixed identity and date, so that commit IDs are reproducible.
-pub fn git(cwd: &Path, args: &[&str]) -> String {
-    let output = Command::new("git")
-        .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
-        .args(args)
-        .env("GIT_CONFIG_GLOBAL", "/dev/null")
-        .env("GIT_CONFIG_NOSYSTEM", "1")
-        .env("GIT_AUTHOR_DATE", "2026-11-27T00:00:00Z")
-        .env("GIT_COMMITTER_DATE", "2026-11-27T00:00:00Z")
-        .current_dir(cwd)
-        .output()
-        .unwrap();
-    assert!(output.status.success(), "git {args:?}: {output:?}");
-    String::from_utf8(output.stdout).unwrap()
 }

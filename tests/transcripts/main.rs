@@ -1,0 +1,54 @@
+//! One test per transcript and per manual page, named by its path. See [`replay`] for the syntax.
+//!
+//! Run one with `cargo test --test transcripts apply/users-first`.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+
+mod replay;
+#[path = "../support/mod.rs"]
+mod support;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use libtest_mimic::{Arguments, Trial};
+
+use support::{files_below, root};
+
+const MANUAL: [&str; 3] = ["docs/commands", "docs/guide", "docs/reference"];
+
+/// Pages that need `helm` or `kustomize`, and therefore run only with `--ignored`.
+const RENDERED: [&str; 2] = ["testdata/check", "testdata/sources"];
+
+fn main() -> ExitCode {
+    let cases = find_transcripts(&["testdata/cases"]).filter(|path| path.ends_with("case.md"));
+    let manual = find_transcripts(&MANUAL).chain([root().join("README.md")]);
+    let mut trials = Vec::new();
+    trials.extend(cases.map(|case| new_trial(case, replay::run_case)));
+    trials.extend(manual.map(|page| new_trial(page, replay::run_page)));
+    trials.extend(
+        find_transcripts(&RENDERED)
+            .map(|page| new_trial(page, replay::run_page).with_ignored_flag(true)),
+    );
+    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+}
+
+/// The Markdown files below `directories` that contain a command. Every `case.md` must have one.
+fn find_transcripts(directories: &[&str]) -> impl Iterator<Item = PathBuf> {
+    let files = directories.iter().flat_map(|path| files_below(path));
+    files.filter(|path| {
+        let has_command = path.extension().is_some_and(|extension| extension == "md")
+            && fs::read_to_string(path).unwrap().contains("console\n$ ");
+        assert!(
+            has_command || !path.ends_with("case.md"),
+            "{} has no command",
+            path.display()
+        );
+        has_command
+    })
+}
+
+fn new_trial(path: PathBuf, run: fn(&Path) -> Result<(), String>) -> Trial {
+    let name = path.strip_prefix(root()).unwrap().display().to_string();
+    Trial::test(name, move || Ok(run(&path)?))
+}
