@@ -1,13 +1,16 @@
 //! The kinds of risk. The policy, `--deny-impact`, `explain` and the JSON Schemas read this table.
 
-/// Declares [`RiskKind`] from rows of a variant, its name, a summary and advice.
+use std::cmp::Ordering;
+
+/// Declares [`RiskKind`] from rows of a variant, its discriminant, its name, a summary and advice.
+/// The rows are ordered by severity. Discriminants are released, so a new row takes the next free one.
 macro_rules! risk_kinds {
-    ($($variant:ident $name:literal, $summary:literal, $advice:literal;)+) => {
-        /// A way in which a change harms an existing Shoot, most severe first.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    ($($variant:ident = $discriminant:literal, $name:literal, $summary:literal, $advice:literal;)+) => {
+        /// A way in which a change harms an existing Shoot. The most severe kind sorts first.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         #[non_exhaustive]
         pub enum RiskKind {
-            $(#[doc = $summary] $variant,)+
+            $(#[doc = $summary] $variant = $discriminant,)+
         }
 
         /// The names of the risks that a policy can refer to.
@@ -36,52 +39,52 @@ macro_rules! risk_kinds {
 }
 
 risk_kinds! {
-    UpdatesBlocked "updatesBlocked",
+    UpdatesBlocked = 0, "updatesBlocked",
         "The API server or a provider webhook rejects every later update of the Shoot.",
         "Keep the profile entry until no Shoot uses it. `cpcap retire` plans the steps.";
-    Unavailable "unavailable",
+    Unavailable = 1, "unavailable",
         "A machine type, volume type, region, zone, version or profile in use becomes unavailable.",
         "Move the worker pools first. `cpcap uses` lists them.";
-    NoArtifact "noArtifact",
+    NoArtifact = 2, "noArtifact",
         "The image version that a pool runs, or will be updated to, has no provider image in its region.",
         "Add the missing image references to `providerConfig`, or classify a new version as `preview` until they exist.";
-    WrongArchitecture "wrongArchitecture",
+    WrongArchitecture = 3, "wrongArchitecture",
         "A pool gets a provider image that was built for another architecture.",
         "Give each architecture its own image reference in `providerConfig`.";
-    MaintenanceFails "maintenanceFails",
+    MaintenanceFails = 4, "maintenanceFails",
         "A maintenance window fails to update the Shoot.",
         "Remove the obstacle from the Shoot before the update is due. `cpcap maintain` shows each window.";
-    NoUpgradePath "noUpgradePath",
+    NoUpgradePath = 5, "noUpgradePath",
         "A version in use expires, and there is no version to upgrade to.",
         "Add a version that maintenance can upgrade to, or postpone the expiration date.";
-    ConsecutiveUpgrades "consecutiveUpgrades",
+    ConsecutiveUpgrades = 6, "consecutiveUpgrades",
         "Maintenance forces two minor upgrades of Kubernetes in consecutive windows.",
         "Let each minor version expire well after the one before it.";
-    ForcedUpgrade "forcedUpgrade",
+    ForcedUpgrade = 7, "forcedUpgrade",
         "Maintenance forces an upgrade that it did not force before, or forces it earlier.",
         "Choose an expiration date that gives the owners more notice than `check.forced-upgrade-days`.";
-    VariantChanged "variantChanged",
+    VariantChanged = 8, "variantChanged",
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
         "Release every variant of the version together, or replace the suffixes with capabilities (`cpcap migrate`).";
-    FlavorChanged "flavorChanged",
+    FlavorChanged = 9, "flavorChanged",
         "A pool gets a different flavor of the same image version.",
         "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match` explains the selection.";
-    ArtifactChanged "artifactChanged",
+    ArtifactChanged = 10, "artifactChanged",
         "A pool gets a different provider image, such as an AMI, for the same image version.",
         "Release the new provider image as a new version.";
-    ShootRenamed "shootRenamed",
+    ShootRenamed = 11, "shootRenamed",
         "A Shoot is renamed, which deletes its cluster and creates an empty one.",
         "Keep the name. To move to a new cluster, add it first and remove the old one in a later change.";
-    PoolRenamed "poolRenamed",
+    PoolRenamed = 12, "poolRenamed",
         "A worker pool is renamed, which drains all its nodes together instead of rolling them.",
         "Keep the name, or add the new pool first and scale the old one down in later changes.";
-    ZoneShrinks "zoneShrinks",
+    ZoneShrinks = 13, "zoneShrinks",
         "Added zones share a pool's bounds, so a zone loses running nodes although the bounds are not lowered.",
         "Raise `minimum` and `maximum` together with the number of zones.";
-    ProfileRollout "profileRollout",
+    ProfileRollout = 14, "profileRollout",
         "A profile change replaces nodes, or updates them in place, outside maintenance.",
         "Set full image versions in the Shoot manifests first. For another change, announce the rollout and accept the risk.";
-    NodesReplaced "nodesReplaced",
+    NodesReplaced = 15, "nodesReplaced",
         "A change replaces nodes, updates them in place, or may do so. It is a risk only with `check.deny-node-replacement`.",
         "Get the rollout approved, and accept the risk for the Shoot.";
 }
@@ -90,6 +93,19 @@ impl RiskKind {
     /// Returns the kind with this name.
     pub(crate) fn from_code(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|kind| kind.code() == name)
+    }
+}
+
+impl Ord for RiskKind {
+    fn cmp(&self, other: &Self) -> Ordering {
+        let rank = |kind| Self::ALL.iter().position(|listed| listed == kind);
+        rank(self).cmp(&rank(other))
+    }
+}
+
+impl PartialOrd for RiskKind {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 

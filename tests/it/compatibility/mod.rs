@@ -1,10 +1,34 @@
 //! The interfaces of released versions, which may only grow. `testdata/releases` holds their flags,
-//! rule names and JSON Schemas, and `testdata/cases/compat` the files that they stored.
+//! rule names, JSON Schemas and library items, and `testdata/cases/compat` the files that they stored.
+
+/// Asserts the results of casting variants with `as`.
+macro_rules! discriminants {
+    ($type:path: $($variant:ident = $value:literal),*) => {
+        const _: () = {
+            use $type as Released;
+            $(assert!(Released::$variant as isize == $value);)*
+        };
+    };
+}
+
+/// Asserts that a type implements traits.
+macro_rules! implements {
+    ($type:path: $($trait:ident),*) => {
+        const _: fn() = || {
+            fn require<T: $($trait +)*>() {}
+            require::<$type>();
+        };
+    };
+}
 
 mod interfaces;
 #[allow(deprecated, reason = "released programs use the old names")]
 mod library;
 #[macro_use]
 mod public_items;
-// Uses the macros above.
+// These use the macros of `public_items`.
 mod layered_items;
+#[allow(dead_code, deprecated, unused_imports, clippy::all, clippy::pedantic)]
+#[path = "../../../testdata/releases/de64ea63/library.rs"]
+#[rustfmt::skip]
+mod signatures;
