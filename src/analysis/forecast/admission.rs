@@ -53,7 +53,11 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
     /// Validates an update that changes no field of the spec, such as a new label.
     pub(crate) fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
         let ForecastSubject { item, shoot } = self.subject;
-        self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog)
+        let mut rejections =
+            self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog);
+        // The update can withdraw the operation, and no profile causes such an error.
+        rejections.retain(|rejection| !is_operation(rejection));
+        rejections
     }
 
     /// Validates the one request in which the controller sends all updates of a window.
@@ -88,12 +92,27 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             let catalog = forecaster.profile.admission_catalog(matcher, window.at);
             rejections = self.check_update(&old, (&new, manifest), &catalog);
         }
-        // Today's status says nothing about a later date, and deleted Shoots are not maintained.
-        if window.date.is_some() || item.object.meta.is_deleted() {
-            rejections
-                .retain(|rejection| !matches!(rejection.cause, RejectionCause::ShootState(_)));
-        }
+        // Today's status says nothing about a later date.
+        rejections.retain(|rejection| match rejection.cause {
+            RejectionCause::ShootState(_) => window.date.is_none(),
+            RejectionCause::Operation { is_scheduled, .. } => {
+                window.date.is_none() && self.sends_operation(is_scheduled)
+            }
+            _ => true,
+        });
         rejections
+    }
+
+    /// Whether the controller's request contains an operation. The scheduled operation replaces the
+    /// immediate one, unless the Shoot has failed. Without a status, `lint` reports the annotation.
+    fn sends_operation(&self, is_scheduled: bool) -> bool {
+        let last = self
+            .subject
+            .item
+            .cursor()
+            .field("status")
+            .field("lastOperation");
+        last.is_set() && (is_scheduled || *last.field("state").string() == "Failed")
     }
 
     fn check_update(
@@ -107,7 +126,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             let ForecastSubject { item, shoot } = self.subject;
             let known = (self.manifest_errors)
                 .get_or_init(|| self.list_rejections(shoot, (shoot, item.cursor()), None));
-            rejections.retain(|rejection| !known.contains(rejection));
+            rejections.retain(|rejection| is_operation(rejection) || !known.contains(rejection));
         }
         rejections
     }
@@ -160,6 +179,10 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         });
         decision.rejections()
     }
+}
+
+fn is_operation(rejection: &Rejection<'_>) -> bool {
+    matches!(rejection.cause, RejectionCause::Operation { .. })
 }
 
 fn with_versions<'a>(stored: &Shoot<'a>, cluster: &Cluster<'a>) -> Shoot<'a> {

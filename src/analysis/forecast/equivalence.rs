@@ -2,50 +2,95 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
+use Ignored::{Below, Value};
 
-/// The `spec` fields that often differ between Shoots, and whose validity depends on neither the
-/// profile nor a version. All others count, so a new validation rule needs no change here.
-const IGNORED_FIELDS: &[&[&str]] = &[
-    &["credentialsBindingName"],
-    &["dns", "domain"],
-    &["hibernation", "schedules"],
-    &["maintenance", "timeWindow"],
-    &["monitoring"],
-    &["provider", "workers", "annotations"],
-    &["provider", "workers", "labels"],
-    &["provider", "workers", "maximum"],
-    &["provider", "workers", "taints"],
-    &["seedName"],
-];
-
-/// The fields outside `spec` that can decide whether an update is admitted.
-const STATE_FIELDS: &[&[&str]] = &[
-    &["metadata", "annotations", "gardener.cloud/operation"],
-    &[
+/// The fields whose values often differ between Shoots, and decide nothing that depends on the
+/// profile or on a version. Every other field counts, as does the presence of these, so a new
+/// validation rule can only make a forecast wrong by reading one of these values.
+const IGNORED_VALUES: Ignored = Below(&[
+    (
         "metadata",
-        "annotations",
-        "maintenance.gardener.cloud/operation",
-    ],
-    &["metadata", "deletionTimestamp"],
-    &["status", "inPlaceUpdates"],
-];
+        Below(&[
+            (
+                "annotations",
+                Below(&[
+                    ("gardener.cloud/created-by", Value),
+                    ("gardener.cloud/timestamp", Value),
+                    ("kubectl.kubernetes.io/last-applied-configuration", Value),
+                ]),
+            ),
+            ("creationTimestamp", Value),
+            ("generation", Value),
+            ("labels", Value),
+            ("managedFields", Value),
+            ("name", Value),
+            ("namespace", Value),
+            ("resourceVersion", Value),
+            ("uid", Value),
+        ]),
+    ),
+    (
+        "spec",
+        Below(&[
+            ("credentialsBindingName", Value),
+            ("dns", Below(&[("domain", Value)])),
+            ("hibernation", Below(&[("schedules", Value)])),
+            ("maintenance", Below(&[("timeWindow", Value)])),
+            ("monitoring", Value),
+            ("provider", Below(&[("workers", IGNORED_IN_POOL)])),
+        ]),
+    ),
+    ("status", IGNORED_IN_STATUS),
+]);
+
+const IGNORED_IN_POOL: Ignored = Below(&[
+    ("annotations", Value),
+    ("labels", Value),
+    ("maximum", Value),
+    ("taints", Value),
+]);
+
+const IGNORED_IN_STATUS: Ignored = Below(&[
+    ("advertisedAddresses", Value),
+    ("clusterIdentity", Value),
+    ("conditions", Value),
+    ("constraints", Value),
+    ("gardener", Value),
+    ("lastErrors", Value),
+    ("lastHibernationTriggerTime", Value),
+    ("lastMaintenance", Value),
+    (
+        "lastOperation",
+        Below(&[
+            ("description", Value),
+            ("lastUpdateTime", Value),
+            ("progress", Value),
+        ]),
+    ),
+    ("networking", Below(&[("egressCIDRs", Value)])),
+    ("observedGeneration", Value),
+    ("retryCycleStartTime", Value),
+    ("technicalID", Value),
+    ("uid", Value),
+]);
+
+/// The part of a field that the key leaves out.
+#[derive(Clone, Copy)]
+enum Ignored {
+    Value,
+    /// These fields of a mapping, or of each mapping in a list.
+    Below(&'static [(&'static str, Ignored)]),
+}
 
 /// Encodes everything that the forecast of a Shoot depends on, apart from its profile.
 pub(crate) fn equivalence_key(shoot: &DecodedObject<'_>) -> Vec<u8> {
-    let (tree, root) = (&shoot.document.tree, shoot.object.node);
     let mut key = Vec::with_capacity(1024);
-    let find = |path: &[&str]| {
-        (path.iter()).try_fold(root, |node, name| Some(tree.get(node, name)?.value))
-    };
-    for path in STATE_FIELDS {
-        if let Some(node) = find(path) {
-            encode_value(tree, node, &[], &mut key);
-        }
-        key.push(END);
-    }
-    if let Some(spec) = find(&["spec"]) {
-        encode_value(tree, spec, IGNORED_FIELDS, &mut key);
-    }
+    encode_value(
+        &shoot.document.tree,
+        shoot.object.node,
+        IGNORED_VALUES,
+        &mut key,
+    );
     key
 }
 
@@ -55,7 +100,11 @@ const SEQUENCE: u8 = 0xFE;
 const MAPPING: u8 = 0xFD;
 const NOT_TEXT: u8 = 0xFC;
 
-fn encode_value(tree: &Tree<'_>, node: NodeId, ignored: &[&[&str]], key: &mut Vec<u8>) {
+fn encode_value(tree: &Tree<'_>, node: NodeId, ignored: Ignored, key: &mut Vec<u8>) {
+    let Below(fields) = ignored else {
+        key.push(END);
+        return;
+    };
     match tree.value(node) {
         NodeValue::String(text) => key.extend(text.as_bytes()),
         NodeValue::Sequence => {
@@ -68,15 +117,11 @@ fn encode_value(tree: &Tree<'_>, node: NodeId, ignored: &[&[&str]], key: &mut Ve
             key.push(MAPPING);
             for entry in tree.entries(node) {
                 let name = tree.key(entry.key);
-                let below: Vec<&[&str]> = (ignored.iter().copied())
-                    .filter(|path| path.first() == Some(&name))
-                    .map(|path| &path[1..])
-                    .collect();
-                if below.iter().all(|rest| !rest.is_empty()) {
-                    key.extend(name.as_bytes());
-                    key.push(END);
-                    encode_value(tree, entry.value, &below, key);
-                }
+                let below = fields.iter().find(|(field, _)| *field == name);
+                key.extend(name.as_bytes());
+                key.push(END);
+                let ignored = below.map_or(Below(&[]), |(_, ignored)| *ignored);
+                encode_value(tree, entry.value, ignored, key);
             }
         }
         // An unquoted version is read as it is spelled: 1.30 differs from 1.3.

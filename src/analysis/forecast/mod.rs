@@ -47,6 +47,13 @@ pub(crate) struct ForecastSubject<'s, 'a> {
     pub shoot: &'s Shoot<'a>,
 }
 
+impl ForecastSubject<'_, '_> {
+    /// The controller skips a Shoot that is being deleted, so it has no forecast.
+    pub(crate) fn is_maintained(self) -> bool {
+        !self.item.object.meta.is_deleted()
+    }
+}
+
 /// What happens to one Shoot.
 struct Forecast<'a> {
     /// The current versions.
@@ -178,6 +185,9 @@ pub(crate) fn find_regressions<'a>(
     [old, new]: [ForecastSubject<'_, 'a>; 2],
     edits: Option<&ProfileEdits<'_>>,
 ) -> Vec<Regression<'a>> {
+    if !old.is_maintained() || !new.is_maintained() {
+        return Vec::new();
+    }
     let is_affected =
         |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
     let checks_state = is_affected(&Cluster::new(new.shoot));

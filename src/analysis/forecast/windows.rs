@@ -8,7 +8,7 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{
-    Cluster, MaintenancePlan, SimulatedWindow, UpdateCause, just_after,
+    Cluster, Maintenance, MaintenancePlan, SimulatedWindow, UpdateCause, just_after,
 };
 use crate::gardener::shoot::Rejection;
 
@@ -36,6 +36,12 @@ impl<'a> ForecastWindow<'a> {
         } else {
             cluster.clone()
         }
+    }
+
+    /// The next date that triggers an update or a failure, unless this window is rejected.
+    pub(crate) fn find_next_event(&self, maintenance: &Maintenance<'_, '_, 'a>) -> Option<Time> {
+        let next = || maintenance.next_event(&self.resulting_cluster(), self.simulated.at);
+        self.rejections.is_empty().then(next)?
     }
 
     /// Compares the targets and whether updates are forced, but not the indexes or states of versions.
@@ -86,14 +92,63 @@ impl VersionTransition {
 }
 
 impl<'a> Forecaster<'_, 'a> {
-    /// The windows of a Shoot up to the end of the forecast.
+    /// The consecutive windows of a Shoot up to the end of the forecast.
     pub(crate) fn forecast_windows(
         &self,
         subject: ForecastSubject<'_, 'a>,
     ) -> Arc<[ForecastWindow<'a>]> {
+        if !subject.is_maintained() {
+            return Arc::new([]);
+        }
         let schedule = self.plan_schedule(Cluster::new(subject.shoot));
         let simulator = UpdateSimulator::new(self, subject);
         self.admit_schedule(schedule, &|window| simulator.check_window(window))
+    }
+
+    /// Like [`Self::forecast_windows`], with a last window that shows why the final versions stay.
+    pub(crate) fn forecast_until_settled(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+    ) -> Arc<[ForecastWindow<'a>]> {
+        let windows = self.forecast_windows(subject);
+        let Some(last) = windows.last().filter(|last| last.updates_shoot()) else {
+            return windows;
+        };
+        let settled = ForecastWindow {
+            simulated: self.plan_window(last.resulting_cluster(), None),
+            rejections: Vec::new(),
+        };
+        windows.iter().cloned().chain([settled]).collect()
+    }
+
+    /// Independent windows for the Shoot's current versions: the next one, and one after each date
+    /// that changes the plan.
+    pub(crate) fn forecast_timeline(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+    ) -> Arc<[ForecastWindow<'a>]> {
+        if !subject.is_maintained() {
+            return Arc::new([]);
+        }
+        let simulator = UpdateSimulator::new(self, subject);
+        let cluster = Cluster::new(subject.shoot);
+        let timeline = self.maintenance.timeline(&cluster, self.start, self.until);
+        let admit = |simulated| ForecastWindow {
+            rejections: simulator.check_window(&simulated),
+            simulated,
+        };
+        timeline.into_iter().map(admit).collect()
+    }
+
+    /// Plans the window just after `date`, or the next one.
+    fn plan_window(&self, cluster: Cluster<'a>, date: Option<Time>) -> SimulatedWindow<'a> {
+        let at = date.map_or(self.start, just_after);
+        SimulatedWindow {
+            date,
+            at,
+            plan: self.maintenance.plan(&cluster, at),
+            cluster,
+        }
     }
 
     /// The windows that result if every update is admitted.
@@ -133,14 +188,7 @@ impl<'a> Forecaster<'_, 'a> {
             .iter();
         let (mut date, mut updates_left) = (None, self.maintenance.max_update_windows(&cluster));
         loop {
-            let at = date.map_or(self.start, just_after);
-            let plan = self.maintenance.plan(&cluster, at);
-            let simulated = SimulatedWindow {
-                date,
-                at,
-                cluster,
-                plan,
-            };
+            let simulated = self.plan_window(cluster, date);
             let window = ForecastWindow {
                 rejections: check(&simulated),
                 simulated,

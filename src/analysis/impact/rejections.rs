@@ -87,7 +87,9 @@ pub(super) fn find_rejected_entry<'a>(
             ImpactEntry::new(Kind::Setting, PROVIDER_TYPE),
             Edit::ChangedEntry,
         ),
-        Cause::NodeLimit | Cause::ShootState(_) | Cause::Invalid(..) => return None,
+        Cause::NodeLimit | Cause::ShootState(_) | Cause::Operation { .. } | Cause::Invalid(..) => {
+            return None;
+        }
     })
 }
 

@@ -61,9 +61,9 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
         RejectionCause::NodeLimit => {
             "the minimum sizes of the pools exceed `maxNodesTotal`".to_owned()
         }
-        RejectionCause::ShootState(message) | RejectionCause::Invalid(_, Some(message)) => {
-            message.clone()
-        }
+        RejectionCause::ShootState(message)
+        | RejectionCause::Operation { message, .. }
+        | RejectionCause::Invalid(_, Some(message)) => message.clone(),
         RejectionCause::Invalid(path, None) => format!("`{path}` is invalid"),
     }
 }

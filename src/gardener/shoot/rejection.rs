@@ -11,7 +11,9 @@ use crate::gardener::shoot::decision::AdmissionDecision;
 use crate::gardener::shoot::error::{
     ImageCause, MachineTypeCause, ShootError, ShootErrorReason, ShootErrors,
 };
-use crate::gardener::shoot::validation::{ValidationPhase, Violation, ViolationKind};
+use crate::gardener::shoot::validation::{
+    MAINTENANCE_OPERATION, ValidationPhase, Violation, ViolationKind,
+};
 
 /// An image name and version.
 pub(crate) type ImageVersion<'a> = (&'a str, &'a str);
@@ -61,6 +63,11 @@ pub(crate) enum RejectionCause<'a> {
     NodeLimit,
     /// The Shoot's status, such as a pending in-place update, does not allow the change yet.
     ShootState(String),
+    /// An annotation requests an operation that cannot run. A scheduled one waits for maintenance.
+    Operation {
+        is_scheduled: bool,
+        message: String,
+    },
     /// Any other error. The validator supplies a message for fields that the profile does not list.
     Invalid(FieldPath, Option<String>),
 }
@@ -128,6 +135,10 @@ fn convert_violation<'a>(violation: &Violation) -> Option<Rejection<'a>> {
         _ if is_warning => return None,
         ViolationKind::Deprecated => return None,
         ViolationKind::BlockedUpdate => RejectionCause::ShootState(message),
+        ViolationKind::Operation => RejectionCause::Operation {
+            is_scheduled: path.last_name() == MAINTENANCE_OPERATION,
+            message,
+        },
         _ => RejectionCause::Invalid(path.clone(), Some(message)),
     };
     let below_provider = path.after(["spec", "provider"]);

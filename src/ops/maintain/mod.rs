@@ -97,7 +97,7 @@ pub struct ShootForecast<'a> {
     /// that changes the result. `settled`: consecutive windows until no updates remain.
     #[schemars(with = "String", extend("enum" = SimulationMode::CODES))]
     pub windows_are: SimulationMode,
-    /// The windows.
+    /// The windows. Empty if the Shoot is being deleted.
     pub windows: Vec<WindowForecast<'a>>,
     /// The location of its profile.
     #[serde(skip)]

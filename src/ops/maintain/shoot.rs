@@ -79,8 +79,7 @@ pub(super) fn report_shoot<'v>(
         has_pools: !cluster.pools.is_empty(),
         later: windows
             .last()
-            .filter(|last| last.rejections.is_empty())
-            .and_then(|last| maintenance.next_event(&last.resulting_cluster(), last.simulated.at)),
+            .and_then(|last| last.find_next_event(maintenance)),
     }
 }
 

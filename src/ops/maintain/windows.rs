@@ -3,16 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::forecast::{
-    ForecastSubject, ForecastWindow, Forecaster, UpdateSimulator, equivalence_key,
-};
+use crate::analysis::forecast::{ForecastSubject, ForecastWindow, Forecaster, equivalence_key};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Sources;
-use crate::gardener::maintenance::{Cluster, SimulatedWindow};
 use crate::ops::maintain::nodes::explain_node_effects;
 use crate::ops::maintain::shoot::report_shoot;
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
@@ -61,7 +58,7 @@ impl<'v> FleetSimulator<'v> {
             (self.profiles.entry(profile.usable.item.object_id())).or_insert_with(prepare);
         let subject = ForecastSubject { item, shoot };
         let windows = forecasts.windows.get_or_compute(equivalence_key(item), || {
-            select_windows(&forecasts.forecaster, subject, profile, options)
+            select_windows(&forecasts.forecaster, subject, options)
         });
         let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
         explain_node_effects(&mut forecast, item, shoot);
@@ -82,36 +79,11 @@ impl ForecastOptions {
 fn select_windows<'v>(
     forecaster: &Forecaster<'v, 'v>,
     subject: ForecastSubject<'_, 'v>,
-    profile: &PreparedProfile<'v>,
     options: ForecastOptions,
 ) -> Arc<[ForecastWindow<'v>]> {
-    let (maintenance, start) = (&profile.maintenance, options.start);
-    if !options.settle {
-        let simulator = UpdateSimulator::new(forecaster, subject);
-        let until = options.until.unwrap_or(start);
-        let timeline = maintenance.timeline(&Cluster::new(subject.shoot), start, until);
-        let admit = |simulated| ForecastWindow {
-            rejections: simulator.check_window(&simulated),
-            simulated,
-        };
-        return timeline.into_iter().map(admit).collect();
+    match (options.settle, options.until) {
+        (false, _) => forecaster.forecast_timeline(subject),
+        (true, Some(_)) => forecaster.forecast_windows(subject),
+        (true, None) => forecaster.forecast_until_settled(subject),
     }
-    let windows = forecaster.forecast_windows(subject);
-    // Without an end date, the last window shows why the final versions stay.
-    let Some(last) =
-        (windows.last()).filter(|last| options.until.is_none() && last.updates_shoot())
-    else {
-        return windows;
-    };
-    let cluster = last.resulting_cluster();
-    let settled = ForecastWindow {
-        simulated: SimulatedWindow {
-            date: None,
-            at: start,
-            plan: maintenance.plan(&cluster, start),
-            cluster,
-        },
-        rejections: Vec::new(),
-    };
-    windows.iter().cloned().chain([settled]).collect()
 }

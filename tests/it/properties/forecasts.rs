@@ -393,3 +393,72 @@ fn a_shoot_has_the_same_forecast_alone_and_among_similar_ones() {
         assert_ne!(windows["s6"], windows["s7"], "seed {seed}");
     }
 }
+
+/// Changes the part of a stored Shoot that is outside its `spec`.
+fn vary_state(rng: &mut Rng, shoot: &mut Value) {
+    let (kind, state) = pick(
+        rng,
+        &[
+            ("Reconcile", "Succeeded"),
+            ("Reconcile", "Succeeded"),
+            ("Reconcile", "Failed"),
+            ("Create", "Processing"),
+            ("Migrate", "Processing"),
+            ("Restore", "Processing"),
+            ("Restore", "Succeeded"),
+        ],
+    );
+    shoot["metadata"]["uid"] = shoot["metadata"]["name"].clone();
+    shoot["spec"]["seedName"] = json!(pick(rng, &["a", "a", "a", "b"]));
+    shoot["status"] = json!({
+        "seedName": "a",
+        "hibernated": rng.u8(..4) == 0,
+        "lastOperation": {"type": kind, "state": state, "progress": rng.u8(..100)},
+        "credentials": {"rotation": {"certificateAuthorities": {"phase": pick(rng, &["Completed", "Prepared"])}}},
+    });
+    if rng.u8(..3) == 0 {
+        let operation = pick(rng, &["rotate-ca-start", "rollout-workers=*"]);
+        shoot["metadata"]["annotations"] =
+            json!({"maintenance.gardener.cloud/operation": operation});
+    }
+    if rng.u8(..8) == 0 {
+        shoot["metadata"]["deletionTimestamp"] = json!("2027-01-30T00:00:00Z");
+    }
+}
+
+#[test]
+fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
+    let mut outcomes = BTreeSet::new();
+    for seed in 300..306 {
+        let (mut landscape, rng) = (Landscape::generate(seed), &mut Rng::with_seed(seed));
+        landscape.profiles[1]["spec"]["kubernetes"]["versions"][0]["expirationDate"] =
+            json!("2027-01-01T00:00:00Z");
+        let (dir, mut shoots) = (landscape.write(), landscape.shoots.clone());
+        for shoot in &mut shoots {
+            shoot["spec"] = landscape.shoots[0]["spec"].clone();
+            shoot["spec"]["kubernetes"] = json!({"version": KUBERNETES[0]});
+            vary_state(rng, shoot);
+        }
+        let forecast = |shoots: &[Value]| {
+            let export = json!({"apiVersion": "v1", "kind": "List", "items": shoots});
+            dir.write("live.yaml", export.to_string());
+            (
+                list_risks(&dir, "--stored live.yaml"),
+                list_windows(&dir, "new.yaml live.yaml"),
+            )
+        };
+        let together = forecast(&shoots);
+        rng.shuffle(&mut shoots);
+        assert_eq!(forecast(&shoots), together, "seed {seed}");
+        for shoot in shoots.chunks(1) {
+            let (name, alone) = (text(&shoot[0]["metadata"]["name"]), forecast(shoot));
+            assert_eq!(
+                (alone.0.get(&name), &alone.1[&name]),
+                (together.0.get(&name), &together.1[&name]),
+                "seed {seed}, {name}"
+            );
+            outcomes.insert(alone.1[&name][0]["fails"].as_bool());
+        }
+    }
+    assert_eq!(outcomes, BTreeSet::from([None, Some(false), Some(true)]));
+}

@@ -27,7 +27,6 @@ const UNUSED_FIELDS: &[&[&str]] = &[
     &["status", "lastOperation", "lastUpdateTime"],
     &["status", "lastOperation", "progress"],
     &["status", "observedGeneration"],
-    &["status", "seedName"],
     &["status", "technicalID"],
     &["status", "uid"],
 ];

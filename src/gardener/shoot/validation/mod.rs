@@ -44,6 +44,7 @@ pub(crate) use extensions::{ConfigSection, Extension};
 pub use extensions::{ShootConfigType, shoot_config_types};
 pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;
+pub(crate) use operations::MAINTENANCE_OPERATION;
 pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.

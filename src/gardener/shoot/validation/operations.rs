@@ -15,7 +15,7 @@ use OperationAction::{
 };
 
 pub(super) const OPERATION: &str = "gardener.cloud/operation";
-const MAINTENANCE_OPERATION: &str = "maintenance.gardener.cloud/operation";
+pub(crate) const MAINTENANCE_OPERATION: &str = "maintenance.gardener.cloud/operation";
 pub(super) const CA: &str = "certificateAuthorities";
 pub(super) const SERVICE_ACCOUNT_KEY: &str = "serviceAccountKey";
 pub(super) const ETCD_KEY: &str = "etcdEncryptionKey";

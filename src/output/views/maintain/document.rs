@@ -71,6 +71,9 @@ impl ShootForecast<'_> {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.wrapped(0, introduction);
+        if self.windows.is_empty() {
+            return;
+        }
         out.blank();
         let changed = self.changed_rows();
         let several = self.windows.len() > 1;
@@ -135,6 +138,9 @@ impl ShootForecast<'_> {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.paragraph(0, introduction);
+        if self.windows.is_empty() {
+            return;
+        }
         let mut table = DocumentTable::new(
             [
                 "Date",
@@ -194,11 +200,10 @@ impl ShootForecast<'_> {
             self.profile,
             messages::format_document(self.profile_place.file, self.profile_place.document)
         );
-        let first = self
-            .windows
-            .first()
-            .map(|window| window.at.to_string())
-            .unwrap_or_default();
+        let Some(first) = self.windows.first().map(|window| window.at) else {
+            let text = "The Shoot is being deleted, so it is not maintained.";
+            return [title, text.to_owned()];
+        };
         let windows = match self.windows_are {
             SimulationMode::Next => format!("Maintenance window at {first}:"),
             SimulationMode::Timeline => format!(
