@@ -4,7 +4,9 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::export::{HEAD_BYTES, is_export};
+use crate::analysis::landscape::export::{
+    HEAD_BYTES, decode_head, is_compressed_export, is_export,
+};
 use crate::base::model::cursor::Spanned;
 use crate::cli::flags::StoredArgs;
 use crate::cli::inputs::find_files;
@@ -122,7 +124,8 @@ impl ExportPlan {
         if let ExportOrigin::Path(path) = &request.origin {
             let files = find_files(path, cwd).unwrap_or_default();
             let files = files.into_iter().map(|(_, file)| file);
-            let paths = files.chain([cwd.join(path)]).filter(|path| !path.is_dir());
+            let paths = files.filter(|path| !is_documentation(path));
+            let paths = paths.chain([cwd.join(path)]).filter(|path| !path.is_dir());
             self.paths.extend(paths.map(|path| normalize_path(&path)));
         }
         self.requests.push(request);
@@ -164,14 +167,24 @@ impl ExportPlan {
     }
 }
 
-/// Whether a regular file is larger than `min_size` and starts like an export.
+/// Whether a file describes the exports beside it. It may well quote objects or errors.
+pub(super) fn is_documentation(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|extension| extension.eq_ignore_ascii_case("md"))
+}
+
+/// Whether a regular file starts like an export, and is compressed or larger than `min_size`.
 fn is_export_file(path: &Path, min_size: u64, cwd: &Path) -> bool {
+    let Some(metadata) = path.metadata().ok().filter(std::fs::Metadata::is_file) else {
+        return false;
+    };
+    let is_large = metadata.len() > min_size;
+    let has_gzip_name = path.extension().is_some_and(|extension| extension == "gz");
     let mut head = Vec::new();
-    path.metadata()
-        .is_ok_and(|metadata| metadata.is_file() && metadata.len() > min_size)
+    (is_large || has_gzip_name)
         && Confinement::new(cwd).check(path).is_ok()
         && File::open(path)
             .and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head))
             .is_ok()
-        && is_export(&head)
+        && (is_compressed_export(&head) || is_large && is_export(&decode_head(&head)))
 }

@@ -53,8 +53,8 @@ pub(super) struct StoredArgs {
     pub stored: Vec<PathBuf>,
     /// Read the live objects with `kubectl get`.
     ///
-    /// Replaces the `stored` setting. If you may not list all namespaces, those of the manifests
-    /// are read.
+    /// Replaces the `stored` setting. If you may not list all namespaces, those of the context and
+    /// the manifests are read.
     #[arg(long, help_heading = "Input")]
     pub live: bool,
     /// The kubeconfig context for --live.

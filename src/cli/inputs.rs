@@ -113,14 +113,21 @@ pub(super) fn collect_inputs(
     (inputs, failures)
 }
 
-/// Expands a file, a directory or a glob, including git-ignored files. Returns the display name and
-/// the absolute path of each file.
+/// Expands a file, a directory or a glob. A directory yields everything below it, whatever its name
+/// or type, except git's own files. Returns the display name and the absolute path of each file.
 pub(super) fn find_files(
     path: &Path,
     cwd: &Path,
 ) -> Result<Vec<(String, PathBuf)>, UnreadablePath> {
     let exclude = Gitignore::empty();
-    let mut search = FileSearch::new(true, &exclude);
+    let mut search = FileSearch {
+        is_wanted: |root, path| {
+            let mut names = path.strip_prefix(root).unwrap_or(path).iter();
+            let is_git = |name: &std::ffi::OsStr| GIT_FILES.iter().any(|own| name == *own);
+            (path.is_symlink() || !path.is_dir()) && !names.any(is_git)
+        },
+        ..FileSearch::new(true, &exclude)
+    };
     search.add_argument(path, cwd);
     match search.failures.pop() {
         Some(failure) => Err(failure),
@@ -128,6 +135,7 @@ pub(super) fn find_files(
     }
 }
 
+const GIT_FILES: [&str; 4] = [".git", ".gitattributes", ".gitignore", ".gitkeep"];
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
     load it with `file()` or `templatefile()`, and pass that file to cpcap";
 
@@ -294,6 +302,8 @@ struct FileSearch<'a> {
     /// Whether to include hidden and git-ignored files.
     includes_hidden: bool,
     exclude: &'a Gitignore,
+    /// Whether the search of a directory, the first argument, adds a path below it.
+    is_wanted: fn(&Path, &Path) -> bool,
     files: DiscoveredFiles,
     failures: Vec<UnreadablePath>,
 }
@@ -303,6 +313,7 @@ impl<'a> FileSearch<'a> {
         Self {
             includes_hidden,
             exclude,
+            is_wanted: |_, path| has_manifest_extension(path) && is_file_or_broken_link(path),
             files: DiscoveredFiles::new(),
             failures: Vec::new(),
         }
@@ -398,7 +409,7 @@ impl<'a> FileSearch<'a> {
         let mut paths = skipped_tracked_files(absolute, &directories, &visited);
         paths.retain(|path| !matches_patterns(self.exclude, path));
         paths.extend(visited);
-        paths.retain(|path| has_manifest_extension(path) && is_file_or_broken_link(path));
+        paths.retain(|path| (self.is_wanted)(absolute, path));
         let root = absolute_name(absolute);
         for path in &paths {
             let relative = path.strip_prefix(absolute).unwrap_or(path);

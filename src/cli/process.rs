@@ -2,7 +2,7 @@
 
 use std::io::{self, Read, Write};
 use std::process::{Child, Command, Stdio};
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
@@ -10,6 +10,8 @@ use std::{fmt, thread};
 const MAX_STDERR: u64 = 8 << 10;
 /// The number of bytes that are passed on at a time when output is streamed.
 const CHUNK_SIZE: usize = 64 << 10;
+/// How long to wait for the rest of a program's output once its result is known.
+const GRACE_PERIOD: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ProcessLimits {
@@ -115,84 +117,121 @@ fn wait_for_success(
     ))
 }
 
-/// Runs `command` and passes its standard output to `consume` as it arrives. The program is killed
-/// `timeout` after `started`. Its failure takes precedence over that of `consume`.
+/// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as
+/// they arrive. The program is killed `timeout` after `started`. Its failure, which has no message,
+/// takes precedence over that of `consume`.
 pub(super) fn stream_output<T, E>(
     command: &mut Command,
     (started, timeout): (Instant, Duration),
+    relay: &mut dyn FnMut(&[u8]),
     consume: impl FnOnce(&mut dyn Read) -> Result<T, E>,
 ) -> Result<Result<T, E>, ProcessError> {
-    command
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
+    command.stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = ChildGuard(command.spawn()?);
-    let stderr = read_in_background(child.0.stderr.take(), MAX_STDERR)?;
-    let mut stdout = TimedPipe::new(child.0.stdout.take(), started + timeout)?;
-    let result = consume(&mut stdout);
-    // A program that is still writing has not failed by itself.
-    if result.is_err()
-        && io::copy(&mut (&mut stdout).take(MAX_STDERR), &mut io::sink())
-            .is_ok_and(|rest| rest == MAX_STDERR)
-    {
-        return Ok(result);
+    let (sender, events) = mpsc::sync_channel(4);
+    forward_pipe(child.0.stdout.take(), sender.clone(), PipeEvent::Stdout)?;
+    forward_pipe(child.0.stderr.take(), sender, PipeEvent::Stderr)?;
+    let mut pipes = TimedPipes {
+        events,
+        relay,
+        current: io::Cursor::default(),
+        is_stdout_closed: false,
+        deadline: started + timeout,
+    };
+    let result = consume(&mut pipes);
+    let has_timed_out = Instant::now() >= pipes.deadline;
+    if result.is_err() && !pipes.is_stdout_closed {
+        pipes.deadline = pipes.deadline.min(Instant::now() + GRACE_PERIOD);
     }
-    wait_for_success(&mut child, &stderr, (started, timeout))?;
-    match stdout.has_timed_out {
-        true => Err(ProcessError::TimedOut(timeout)),
-        false => Ok(result),
-    }
-}
-
-/// A pipe whose reads fail after a deadline.
-struct TimedPipe {
-    chunks: Receiver<io::Result<Vec<u8>>>,
-    current: io::Cursor<Vec<u8>>,
-    deadline: Instant,
-    has_timed_out: bool,
-}
-
-impl TimedPipe {
-    fn new(pipe: Option<impl Read + Send + 'static>, deadline: Instant) -> io::Result<Self> {
-        let mut pipe = pipe.ok_or(io::ErrorKind::BrokenPipe)?;
-        let (sender, chunks) = mpsc::sync_channel(4);
-        thread::Builder::new().spawn(move || {
-            loop {
-                let mut chunk = Vec::with_capacity(CHUNK_SIZE);
-                let result = pipe
-                    .by_ref()
-                    .take(CHUNK_SIZE as u64)
-                    .read_to_end(&mut chunk);
-                if matches!(result, Ok(0)) || sender.send(result.map(|_| chunk)).is_err() {
-                    return;
-                }
-            }
-        })?;
-        Ok(Self {
-            chunks,
-            current: io::Cursor::default(),
-            deadline,
-            has_timed_out: false,
-        })
-    }
-}
-
-impl Read for TimedPipe {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let count = self.current.read(buffer)?;
-        if count > 0 {
-            return Ok(count);
+    let status = loop {
+        if let Some(status) = child.0.try_wait()? {
+            break status;
         }
-        let remaining = self.deadline.saturating_duration_since(Instant::now());
-        match self.chunks.recv_timeout(remaining) {
-            Err(RecvTimeoutError::Disconnected) => Ok(0),
-            Ok(chunk) if !remaining.is_zero() => {
-                self.current = io::Cursor::new(chunk?);
-                self.current.read(buffer)
+        match pipes.receive(Duration::from_millis(1)) {
+            // A program that is still running has not failed by itself.
+            Err(_) if result.is_err() && !has_timed_out => return Ok(result),
+            Err(_) => return Err(ProcessError::TimedOut(timeout)),
+            Ok(true) => {}
+            Ok(false) => thread::sleep(Duration::from_millis(1)),
+        }
+    };
+    // A browser that the program has started may keep the pipes open.
+    pipes.deadline = Instant::now() + GRACE_PERIOD;
+    while pipes.receive(GRACE_PERIOD).unwrap_or(false) {}
+    match status.success() {
+        true if has_timed_out && result.is_err() => Err(ProcessError::TimedOut(timeout)),
+        true => Ok(result),
+        false => Err(ProcessError::Failed(String::new())),
+    }
+}
+
+/// What a program has written. An empty chunk is the end of the pipe.
+enum PipeEvent {
+    Stdout(io::Result<Vec<u8>>),
+    Stderr(io::Result<Vec<u8>>),
+}
+
+fn forward_pipe(
+    pipe: Option<impl Read + Send + 'static>,
+    sender: SyncSender<PipeEvent>,
+    wrap: fn(io::Result<Vec<u8>>) -> PipeEvent,
+) -> io::Result<()> {
+    let mut pipe = pipe.ok_or(io::ErrorKind::BrokenPipe)?;
+    thread::Builder::new().spawn(move || {
+        let mut buffer = vec![0; CHUNK_SIZE];
+        loop {
+            let result = match pipe.read(&mut buffer) {
+                Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+                result => result.map(|count| buffer[..count].to_vec()),
+            };
+            let is_last = !result.as_ref().is_ok_and(|chunk| !chunk.is_empty());
+            if sender.send(wrap(result)).is_err() || is_last {
+                return;
             }
-            _ => {
-                self.has_timed_out = true;
-                Err(io::ErrorKind::TimedOut.into())
+        }
+    })?;
+    Ok(())
+}
+
+/// Reads standard output until a deadline, and relays standard error while it waits.
+struct TimedPipes<'a> {
+    events: Receiver<PipeEvent>,
+    relay: &'a mut dyn FnMut(&[u8]),
+    current: io::Cursor<Vec<u8>>,
+    is_stdout_closed: bool,
+    deadline: Instant,
+}
+
+impl TimedPipes<'_> {
+    /// Handles the next event, if one arrives within `wait`. Returns whether a pipe is still open.
+    fn receive(&mut self, wait: Duration) -> io::Result<bool> {
+        let remaining = self.deadline.saturating_duration_since(Instant::now());
+        if remaining.is_zero() {
+            return Err(io::ErrorKind::TimedOut.into());
+        }
+        match self.events.recv_timeout(wait.min(remaining)) {
+            Ok(PipeEvent::Stdout(chunk)) => {
+                self.current = io::Cursor::new(chunk?);
+                self.is_stdout_closed = self.current.get_ref().is_empty();
+            }
+            Ok(PipeEvent::Stderr(chunk)) => (self.relay)(&chunk?),
+            Err(RecvTimeoutError::Timeout) => {}
+            Err(RecvTimeoutError::Disconnected) => return Ok(false),
+        }
+        Ok(true)
+    }
+}
+
+impl Read for TimedPipes<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        loop {
+            let count = self.current.read(buffer)?;
+            if count > 0
+                || buffer.is_empty()
+                || self.is_stdout_closed
+                || !self.receive(Duration::MAX)?
+            {
+                return Ok(count);
             }
         }
     }

@@ -13,6 +13,7 @@ pub mod pairing;
 pub mod rejected_fields;
 mod selection;
 pub mod separators;
+mod stored_order;
 mod templates;
 pub mod unreadable_fields;
 
@@ -461,6 +462,7 @@ impl<'t> Landscape<'t> {
             landscape.hides_documents |= part.hides_documents;
             landscape.hides_shoot_names |= part.hides_shoot_names;
         }
+        landscape.sort_stored_objects();
         landscape
     }
 

@@ -76,6 +76,17 @@ impl LineOrigins {
             .extend(other.indents.iter().skip(first).take(lines));
     }
 
+    /// Records that the whole text of `other` was copied to `offset`.
+    pub(crate) fn append(&mut self, offset: usize, other: &Self) {
+        let (offset, indents) = (Span::at(offset).start, Span::at(self.indents.len()).start);
+        self.runs.extend(other.runs.iter().map(|run| Run {
+            offset: run.offset.saturating_add(offset),
+            start: run.start,
+            first_indent: run.first_indent.map(|first| first + indents),
+        }));
+        self.indents.extend_from_slice(&other.indents);
+    }
+
     /// The original position of a byte of `text`.
     pub(crate) fn position(&self, text: &str, offset: usize) -> FilePosition {
         self.locate(text, offset).0

@@ -37,6 +37,7 @@ pub use problem::{ProblemKind, SyntaxProblem};
 pub use resolve::base64;
 pub use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
 pub use text::TextError;
+pub(crate) use text::detect_utf16;
 pub use to_json::JsonSizes;
 pub use tree::{Anchor, MappingEntry, Node, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
 pub use view::MappingEntries;

@@ -1,8 +1,10 @@
 //! Exports of the garden cluster: their formats, and that they are as good as manifests.
 
 use std::fs;
+use std::io::Write as _;
 
 use cpcap::cli::Exit;
+use flate2::{Compression, write::GzEncoder};
 use regex::Regex;
 use serde_json::{Value, json};
 
@@ -141,6 +143,16 @@ fn shoots_in_git_in_an_export_or_in_both_give_the_same_answers() {
     }
 }
 
+fn gzip(bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes.as_ref()).unwrap();
+    encoder.finish().unwrap()
+}
+
+fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(to_bytes).collect()
+}
+
 /// The export in every layout that kubectl, jq, yq or a shell produces.
 fn layouts() -> Vec<(&'static str, Vec<u8>)> {
     let (export, yaml) = (export(), to_yaml(&export()));
@@ -157,10 +169,14 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
         .map(|item| format!("  - {}\n", item.trim_end().replace('\n', "\n    ")))
         .collect();
     let halves = [list(items[..2].to_vec()), list(items[2..].to_vec())];
-    let utf16 = format!("\u{feff}{yaml}")
-        .encode_utf16()
-        .flat_map(u16::to_le_bytes)
-        .collect();
+    let (first, second) = (to_yaml(&halves[0]), to_yaml(&halves[1]));
+    let rest = list(items[1..].to_vec());
+    let log = "Warning: deprecated\nE1226 04:30:07.123456   7 memcache.go:287] no metrics\n";
+    let untyped = &typed["items"];
+    let mut null_types = typed.clone();
+    for item in null_types["items"].as_array_mut().unwrap() {
+        (item["apiVersion"], item["kind"]) = (Value::Null, Value::Null);
+    }
     let texts = [
         ("YAML", yaml.clone()),
         (
@@ -192,11 +208,72 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
         ),
         ("a JSON array", format!("{:#}", export["items"])),
         ("a ShootList", format!("{typed:#}")),
+        ("a ShootList in YAML", to_yaml(&typed)),
+        (
+            "a ShootList that starts with its kind",
+            format!(
+                r#"{{"kind":"ShootList","apiVersion":{},"items":{untyped}}}"#,
+                typed["apiVersion"]
+            ),
+        ),
+        ("a ShootList from a client library", null_types.to_string()),
+        ("appended objects", documents.concat()),
+        ("appended lists", format!("{first}{second}")),
+        (
+            "an object and a list",
+            documents[0].clone() + &to_yaml(&rest),
+        ),
+        ("a list and an object", to_yaml(&rest) + &documents[0]),
+        ("YAML and JSON", format!("{first}{:#}\n", halves[1])),
+        ("JSON and YAML", format!("{:#}\n{second}", halves[0])),
+        (
+            "JSON on one line and YAML",
+            format!("{}{second}", halves[0]),
+        ),
+        (
+            "JSON with separators",
+            format!("---\n{}\n---\n{}\n...\n", halves[0], halves[1]),
+        ),
+        (
+            "JSON without line breaks",
+            items.iter().map(Value::to_string).collect(),
+        ),
+        ("only items", format!("{:#}", json!({"items": items}))),
+        ("only items in YAML", to_yaml(&json!({"items": items}))),
+        ("a YAML sequence", to_yaml(&export["items"])),
+        ("an array of lists", format!("{:#}", json!(halves))),
+        (
+            "log lines in YAML",
+            format!("{log}{first}{log}{second}{log}"),
+        ),
+        (
+            "log lines in JSON",
+            format!("{log}{:#}\n{log}{:#}\n{log}", halves[0], halves[1]),
+        ),
+        (
+            "two byte order marks",
+            format!("\u{feff}{first}\u{feff}{second}"),
+        ),
+        ("two copies", yaml.repeat(2)),
+        (
+            "an alias across items",
+            yaml.replacen("region: eu", "region: &region eu", 1)
+                .replace("region: eu-west-1", "region: *region"),
+        ),
     ];
     let texts = texts
         .into_iter()
         .map(|(name, text)| (name, text.into_bytes()));
-    texts.chain([("UTF-16", utf16)]).collect()
+    // The emoji are surrogate pairs, of which one spans two of the decoder's chunks.
+    let marked = format!("\u{feff}# {}\n{first}\u{feff}{second}", "🌱".repeat(20_000));
+    let encoded = [
+        ("UTF-16", utf16(&marked, u16::to_le_bytes)),
+        ("UTF-16 without a mark", utf16(&yaml, u16::to_be_bytes)),
+        ("gzip", gzip(&yaml)),
+        ("gzip members", [gzip(&first), gzip(&second)].concat()),
+        ("gzip and UTF-16", gzip(utf16(&marked, u16::to_le_bytes))),
+    ];
+    texts.chain(encoded).collect()
 }
 
 #[test]
@@ -216,11 +293,15 @@ fn every_layout_gives_the_same_shoots() {
 #[test]
 fn findings_have_their_position_in_the_export() {
     let dir = repository(&[], None);
-    let reformatted = ["flow items", "a JSON array", "a ShootList", "UTF-16"];
-    for (name, bytes) in layouts()
-        .into_iter()
-        .filter(|(name, _)| !reformatted.contains(name))
-    {
+    let reformatted = [
+        "flow items",
+        "a ShootList from a client library",
+        "an alias across items",
+    ];
+    for (name, bytes) in layouts() {
+        if reformatted.contains(&name) || name.starts_with("gzip") || name.starts_with("UTF-16") {
+            continue;
+        }
         dir.write("live.json", &bytes);
         let ran = dir.run(&[
             "lint",
@@ -259,13 +340,116 @@ fn a_truncated_export_is_an_error() {
         for length in (0..end).step_by(211).chain([end + 2]) {
             let ran = dir.run_with(&["uses", "--stored", "-"], &text[..length], &[]);
             assert_eq!(ran.exit, Exit::Failure, "{length}: {}", ran.stdout);
-            assert!(
-                ran.stderr
-                    .starts_with("cpcap: cannot use the export <stdin>: "),
-                "{}",
-                ran.stderr
+            let reason = match text[..length].lines().count() {
+                0 => "it is empty, which usually means that kubectl failed".to_owned(),
+                line => format!("it is truncated at line {line}; export it again"),
+            };
+            assert_eq!(
+                ran.stderr,
+                format!("cpcap: cannot use the export <stdin>: {reason}\n")
             );
         }
+    }
+}
+
+/// Returns the reason for which an export is refused.
+fn refuse(bytes: &[u8]) -> String {
+    let dir = Dir::new();
+    dir.write("live", bytes);
+    let ran = dir.run(&["uses", "--stored=live"]);
+    assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
+    ran.stderr
+        .replace("cpcap: cannot use the export live: ", "")
+}
+
+#[test]
+fn binary_data_is_refused_with_its_cause() {
+    let text = "apiVersion: v1\nitems: []\nkind: List\n";
+    let (compressed, mut damaged) = (gzip(text), gzip(text));
+    damaged[compressed.len() - 8] ^= 1;
+    let tar = [&[0; 257][..], b"ustar\0", text.as_bytes()].concat();
+    let mixed = [text.as_bytes(), &utf16(text, u16::to_le_bytes)].concat();
+    for (bytes, reason) in [
+        (&compressed[..20], "its gzip data is truncated"),
+        (
+            &damaged,
+            "its gzip data is damaged (corrupt gzip stream does not have a matching checksum)",
+        ),
+        (
+            &[&compressed, text.as_bytes()].concat(),
+            "its gzip data is damaged (invalid gzip header)",
+        ),
+        (
+            &gzip(&compressed),
+            "it is compressed with gzip twice; unpack it first",
+        ),
+        (&gzip(tar), "it is a tar archive; unpack it first"),
+        (
+            b"\x28\xb5\x2f\xfd",
+            "it is compressed with zstd; unpack it first",
+        ),
+        (b"PK\x03\x04", "it is a ZIP archive; unpack it first"),
+        (
+            &mixed,
+            "line 4 is binary data, or in another encoding than the start of the file",
+        ),
+        (
+            b"\x1b[33mapiVersion\x1b[0m: v1\n",
+            "line 1 contains terminal color codes; export it without colors",
+        ),
+    ] {
+        assert_eq!(refuse(bytes), format!("{reason}\n"));
+    }
+}
+
+#[test]
+#[ignore = "slow sweep"]
+fn a_decompression_bomb_is_refused() {
+    let member = gzip(format!("{}\n---\n", " ".repeat(4 << 20)));
+    assert_eq!(
+        refuse(&member.repeat(5000)),
+        "it expands far more than a gzip-compressed export does; if you trust it, decompress it \
+         first\n"
+    );
+}
+
+#[test]
+fn a_typed_list_may_be_too_large_to_parse_at_once() {
+    let mut items = fleet();
+    for item in &mut items {
+        item.as_object_mut()
+            .unwrap()
+            .retain(|key, _| key == "metadata" || key == "spec");
+        item["status"] = json!({"conditions": [{"message": "x".repeat(9 << 18)}]});
+    }
+    let items = Value::Array(items);
+    let kind = r#""kind": "ShootList", "apiVersion": "core.gardener.cloud/v1beta1""#;
+    let dir = repository(&[], None);
+    for text in [
+        format!(r#"{{{kind}, "items": {items}}}"#),
+        format!(r#"{{"items": {items}, {kind}}}"#),
+    ] {
+        let ran = dir.run_with(&["uses", "--stored=-"], &text, &[]);
+        assert_eq!(
+            ran.stderr,
+            "cpcap: read 4 Shoots: 0 in manifests, 4 in <stdin>\n"
+        );
+    }
+}
+
+#[test]
+fn a_compressed_export_needs_no_flag() {
+    let dir = repository(&[], None);
+    dir.write("all/live.json.gz", gzip(export().to_string()));
+    for route in [
+        &["--stored", "all"][..],
+        &["--with", "all/live.json.gz"],
+        &["profile.yaml", "all/live.json.gz"],
+    ] {
+        assert_eq!(
+            dir.run(&[&["uses"], route].concat()).stderr,
+            "cpcap: read 4 Shoots: 0 in manifests, 4 in all/live.json.gz\n"
+        );
     }
 }
 

@@ -1,13 +1,16 @@
 //! `--live`, with a stand-in for kubectl and with a real API server on the loopback interface.
 #![cfg(unix)]
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::Write as _;
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt as _;
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
+use cpcap::base::model::time::Time;
 use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
@@ -20,38 +23,36 @@ fn profile() -> String {
     fs::read_to_string(root().join("testdata/check/profile.yaml")).unwrap()
 }
 
-/// Runs `uses --live` with a shell script as the only kubectl. Returns its calls too.
+/// Returns a directory whose `kubectl` is a shell script that logs its calls.
+fn install_kubectl(script: &str) -> Dir {
+    let text = format!("#!/bin/sh\n[ $# = 0 ] && exit\necho \"$*\" >> \"$0.log\"\n{script}\n");
+    let tools = Dir::with(&[("kubectl", &text)]);
+    let path = tools.path().join("kubectl");
+    fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).unwrap();
+    // A process that another test has just forked may still have the script open for writing.
+    assert!((0..1000).any(|_| Command::new(&path).status().is_ok()));
+    tools
+}
+
+/// Runs a command with `--live` and a shell script as the only kubectl. Returns its calls too.
 fn run_with_script(script: &str, args: &[&str]) -> (Ran, String) {
-    let tools = Dir::with(&[(
-        "kubectl",
-        &format!("#!/bin/sh\necho \"$*\" >> \"$0.log\"\n{script}\n"),
-    )]);
-    fs::set_permissions(
-        tools.path().join("kubectl"),
-        fs::Permissions::from_mode(0o755),
-    )
-    .unwrap();
+    let tools = install_kubectl(script);
     let dir = Dir::with(&[("profile.yaml", &profile())]);
     let env = [("PATH", tools.path().to_str().unwrap())];
-    let run = || dir.run_with(&[&["uses", "--live"], args].concat(), "", &env);
-    // A process that another test has just forked may still have the script open for writing.
-    let ran = (0..100)
-        .map(|_| run())
-        .find(|ran| !ran.stderr.contains("busy"))
-        .unwrap();
-    (
-        ran,
-        fs::read_to_string(tools.path().join("kubectl.log")).unwrap(),
-    )
+    let ran = dir.run_with(&[args, &["--live"]].concat(), "", &env);
+    let calls = fs::read_to_string(tools.path().join("kubectl.log")).unwrap();
+    (ran, calls)
 }
 
 #[test]
 fn kubectl_only_gets_the_three_kinds() {
     let (ran, calls) = run_with_script(
         &format!("echo '{EMPTY_LIST}'"),
-        &["--context=-a b", "--namespace=garden-a"],
+        &["uses", "--context=-a b", "--namespace=garden-a"],
     );
-    let options = "--output=json --show-managed-fields --context=-a b";
+    // The empty selectors override the defaults of a kuberc file.
+    let options = "--output=json --show-managed-fields --selector= --field-selector= \
+                   --ignore-not-found=false --watch=false --context=-a b";
     assert_eq!(
         calls,
         format!(
@@ -71,19 +72,23 @@ fn a_failure_of_kubectl_is_an_error() {
             "kubectl failed: error: not logged in",
         ),
         (
-            format!("echo '{EMPTY_LIST}'; echo 'lost' >&2; exit 1"),
-            "kubectl failed: lost",
+            format!("echo '{EMPTY_LIST}'; echo 'error: lost' >&2; exit 1"),
+            "kubectl failed: error: lost",
         ),
         (
             "echo '{\"items\": ['".to_owned(),
-            "cannot use the output of kubectl: the List is truncated; export it again",
+            "cannot use the output of kubectl: it is truncated at line 1; export it again",
+        ),
+        (
+            "printf 'Please enter Username: '; exit 1".to_owned(),
+            "the kubeconfig context has no credentials; select another with --context",
         ),
         (
             "exec /bin/sleep 60".to_owned(),
             "kubectl did not finish within 2s; raise the limit with --live-timeout",
         ),
     ] {
-        let (ran, _) = run_with_script(&script, &["--live-timeout=2"]);
+        let (ran, _) = run_with_script(&script, &["uses", "--live-timeout=2"]);
         assert_eq!(
             (ran.exit, ran.stdout.as_str()),
             (Exit::Failure, ""),
@@ -91,6 +96,109 @@ fn a_failure_of_kubectl_is_an_error() {
         );
         assert_eq!(ran.stderr, format!("cpcap: --live: {message}\n"));
     }
+}
+
+/// A kubectl for a member of one project, whose namespace is that of the context.
+fn member_script() -> String {
+    let shoot = shoot("garden-shop", "web", "1.32.9");
+    format!(
+        "case \"$*\" in
+           *--all-namespaces*) echo 'Error from server (Forbidden): denied' >&2; exit 1 ;;
+           'get shoots'*) echo '{shoot}' ;;
+           *) echo '{EMPTY_LIST}' ;;
+         esac"
+    )
+}
+
+#[test]
+fn a_project_member_reads_the_namespace_of_the_context() {
+    let (ran, _) = run_with_script(&member_script(), &["uses"]);
+    assert_eq!(ran.exit, Exit::Success);
+    assert_eq!(
+        ran.stderr,
+        "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster; the fleet is incomplete, because \
+         only garden-shop could be read\n"
+    );
+}
+
+#[test]
+fn commands_about_profiles_do_not_list_shoots() {
+    for args in [&["table"][..], &["table", "--namespace=garden-shop"]] {
+        let (ran, calls) = run_with_script(&member_script(), args);
+        assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
+        let resources = calls
+            .lines()
+            .filter_map(|call| call.split([' ', '.']).nth(1));
+        assert_eq!(
+            Vec::from_iter(BTreeSet::from_iter(resources)),
+            ["cloudprofiles", "namespacedcloudprofiles"]
+        );
+    }
+}
+
+/// Creates a file as soon as a prompt has been written, as a user would then log in.
+struct User {
+    screen: Vec<u8>,
+    token: PathBuf,
+}
+
+impl std::io::Write for User {
+    fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
+        self.screen.extend_from_slice(bytes);
+        if self.screen.ends_with(b"Code: ") {
+            fs::write(&self.token, "")?;
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> std::io::Result<()> {
+        Ok(())
+    }
+}
+
+#[test]
+fn a_login_prompt_is_shown_while_kubectl_waits() {
+    let tools = install_kubectl(&format!(
+        "[ -e \"$0.token\" ] || printf 'Open https://login.example.org\\033\\nCode: ' >&2
+         until [ -e \"$0.token\" ]; do /bin/sleep 0.05; done
+         echo '{EMPTY_LIST}'"
+    ));
+    let dir = Dir::with(&[("profile.yaml", &profile())]);
+    let mut user = User {
+        screen: Vec::new(),
+        token: tools.path().join("kubectl.token"),
+    };
+    let args = ["cpcap", "table", "--live", "--live-timeout=60"];
+    let exit = cpcap::cli::run(
+        args.map(Into::into),
+        &mut cpcap::cli::Io {
+            stdin: &mut std::io::empty(),
+            stdout: &mut std::io::sink(),
+            stderr: &mut user,
+            env: &|name| (name == "PATH").then(|| tools.path().display().to_string()),
+            cwd: dir.path().to_owned(),
+            now: Time::from_unix(1_800_000_000),
+            stdout_terminal: false,
+            stderr_terminal: false,
+            width: None,
+        },
+    );
+    assert_eq!(
+        String::from_utf8(user.screen).unwrap(),
+        "kubectl: Open https://login.example.org\\u{1b}\nkubectl: Code: \n\
+         cpcap: warning: the cluster has no CloudProfile, NamespacedCloudProfile or Shoot; check \
+         that it is from the garden cluster\n"
+    );
+    assert_eq!(exit, Exit::Success);
+}
+
+#[test]
+fn other_messages_of_kubectl_precede_its_failure() {
+    let (ran, _) = run_with_script("echo 'The token has expired' >&2; exit 1", &["uses"]);
+    assert_eq!(
+        ran.stderr,
+        "kubectl: The token has expired\ncpcap: --live: kubectl failed with the message above\n"
+    );
 }
 
 /// A server process that is stopped when the test ends.

@@ -1,33 +1,62 @@
-//! The reasons why a text is not a usable export.
+//! The reasons why a file is not a usable export.
 
 use std::{fmt, io};
 
 use super::{MAX_BYTES, MAX_OBJECT_BYTES, MAX_OBJECTS};
+use crate::base::model::object::API_VERSION;
 use crate::base::source::FilePosition;
-
-/// How the lines start that kubectl prints when it fails.
-const KUBECTL_ERRORS: [&str; 5] = [
-    "error: ",
-    "Error from server",
-    "The connection to the server",
-    "Unable to connect to the server",
-    "No resources found",
-];
 
 #[derive(Debug)]
 pub(crate) enum ExportError {
     Io(io::Error),
     Empty,
+    /// A compression or archive format other than one layer of gzip.
+    Packed(&'static str),
+    CorruptGzip(String),
+    CompressionRatio,
+    Binary {
+        line: u32,
+    },
+    ColorCodes {
+        line: u32,
+    },
     /// An error message of kubectl.
     Kubectl(String),
-    Table,
+    /// A Status object with which the API server refused a request.
+    Status {
+        line: u32,
+        message: String,
+    },
+    /// Another output format of kubectl.
+    OutputFormat(&'static str),
+    WebPage,
+    LfsPointer,
     Syntax(FilePosition),
-    NotAnObject(FilePosition),
-    /// An object without a name or a spec, or of an unsupported API version.
-    InvalidObject(FilePosition),
-    Truncated,
+    DuplicateKey {
+        line: u32,
+        key: String,
+    },
+    NotAnObject {
+        line: u32,
+    },
+    /// A map that has `items`, but also a field that no List has.
+    NotAList {
+        line: u32,
+    },
+    MissingField {
+        line: u32,
+        field: &'static str,
+    },
+    UnsupportedType {
+        line: u32,
+    },
+    Truncated {
+        line: u32,
+    },
     /// One page of a longer list.
-    Paginated,
+    Paginated {
+        line: u32,
+    },
     OnlyOtherKinds,
     TooManyObjects,
     TooLarge,
@@ -37,40 +66,90 @@ pub(crate) enum ExportError {
 }
 
 impl ExportError {
-    /// Recognizes what kubectl prints instead of objects, or in addition to some of them.
-    pub(super) fn from_kubectl_output(text: &str) -> Option<Self> {
-        let is_error = |line: &&str| KUBECTL_ERRORS.iter().any(|start| line.starts_with(start));
-        if let Some(line) = text.lines().find(is_error) {
-            return Some(Self::Kubectl(line.chars().take(300).collect()));
-        }
-        let header = text.trim_start();
-        (header.starts_with("NAME  ") || header.starts_with("NAMESPACE  ")).then_some(Self::Table)
+    /// Whether the error can be the result of cutting valid YAML in the wrong place.
+    pub(super) fn is_malformed(&self) -> bool {
+        matches!(
+            self,
+            Self::Syntax(_)
+                | Self::NotAnObject { .. }
+                | Self::NotAList { .. }
+                | Self::MissingField { .. }
+                | Self::UnsupportedType { .. }
+                | Self::Truncated { .. }
+        )
+    }
+
+    /// Whether a file that was never meant as an export, such as a script, can cause the error.
+    pub(crate) fn suggests_other_content(&self) -> bool {
+        matches!(
+            self,
+            Self::Empty
+                | Self::Binary { .. }
+                | Self::ColorCodes { .. }
+                | Self::WebPage
+                | Self::Syntax(_)
+                | Self::DuplicateKey { .. }
+                | Self::NotAnObject { .. }
+                | Self::OnlyOtherKinds
+        )
     }
 }
 
 impl fmt::Display for ExportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const SPLIT: &str = "export and check fewer namespaces at a time";
+        const USE_YAML: &str = "use the output of `kubectl get -o yaml`";
         match self {
             Self::Io(error) => write!(f, "{error}"),
             Self::Empty => f.write_str("it is empty, which usually means that kubectl failed"),
+            Self::Packed(format) => write!(f, "it is {format}; unpack it first"),
+            Self::CorruptGzip(reason) => write!(f, "its gzip data is {reason}"),
+            Self::CompressionRatio => f.write_str(
+                "it expands far more than a gzip-compressed export does; if you trust it, \
+                 decompress it first",
+            ),
+            Self::Binary { line } => write!(
+                f,
+                "line {line} is binary data, or in another encoding than the start of the file"
+            ),
+            Self::ColorCodes { line } => write!(
+                f,
+                "line {line} contains terminal color codes; export it without colors"
+            ),
             Self::Kubectl(message) => write!(f, "it contains an error from kubectl: {message}"),
-            Self::Table => f.write_str("it is a table; add `-o yaml` to `kubectl get`"),
-            Self::Syntax(FilePosition { line, column, .. }) => write!(
+            Self::Status { line, message } => write!(
                 f,
-                "invalid YAML or JSON at line {line}, column {column}; the file may be truncated"
+                "it contains a failure Status from the API server at line {line}: {message}"
             ),
-            Self::NotAnObject(FilePosition { line, .. }) => write!(
+            Self::OutputFormat(format) => write!(f, "it is {format}; {USE_YAML}"),
+            Self::WebPage => f.write_str("it is HTML or XML, such as the error page of a proxy"),
+            Self::LfsPointer => f.write_str("it is a Git LFS pointer; run `git lfs pull`"),
+            Self::Syntax(FilePosition { line, column, .. }) => {
+                write!(f, "invalid YAML or JSON at line {line}, column {column}")
+            }
+            Self::DuplicateKey { line, key } => write!(f, "duplicate key `{key}` at line {line}"),
+            Self::NotAnObject { line } => {
+                write!(f, "expected a Kubernetes object or List at line {line}")
+            }
+            Self::NotAList { line } => write!(
                 f,
-                "expected a Kubernetes object or List at line {line}; the file may be truncated"
+                "line {line} is not part of a List; remove it, or separate documents with `---`"
             ),
-            Self::InvalidObject(FilePosition { line, .. }) => write!(
+            Self::MissingField { line, field } => {
+                write!(f, "the object at line {line} has no `{field}`; {USE_YAML}")
+            }
+            Self::UnsupportedType { line } => write!(
                 f,
-                "the object at line {line} is not a complete core.gardener.cloud/v1beta1 object; \
-                 the file may be truncated"
+                "the object at line {line} is not a CloudProfile, NamespacedCloudProfile or Shoot \
+                 of {API_VERSION}"
             ),
-            Self::Truncated => f.write_str("the List is truncated; export it again"),
-            Self::Paginated => f.write_str("it is one page of a longer list; use `kubectl get`"),
+            Self::Truncated { line } => {
+                write!(f, "it is truncated at line {line}; export it again")
+            }
+            Self::Paginated { line } => write!(
+                f,
+                "it is one page of a longer list (`continue` at line {line}); {USE_YAML}"
+            ),
             Self::OnlyOtherKinds => {
                 f.write_str("it has objects, but no CloudProfile, NamespacedCloudProfile or Shoot")
             }
@@ -92,7 +171,8 @@ impl fmt::Display for ExportError {
 impl std::error::Error for ExportError {}
 
 impl From<io::Error> for ExportError {
+    /// Also unwraps the errors that a decoder passes through [`io::Read`].
     fn from(error: io::Error) -> Self {
-        Self::Io(error)
+        error.downcast().unwrap_or_else(Self::Io)
     }
 }

@@ -1,49 +1,73 @@
 //! Reads the output of `kubectl get -o yaml` or `-o json` one object at a time.
 //!
-//! Each object becomes a document of its own, so the rest of cpcap never sees the List.
+//! Every byte is either read or refused. Each object becomes a document of its own, so the rest of
+//! cpcap never sees the List, the encoding, or a second copy of an object.
 
+mod copies;
+mod decode;
+mod detect;
+mod document;
 mod error;
+mod foreign_lines;
 mod section;
 mod split;
+mod unused_fields;
 
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::fmt;
 use std::io::{self, BufReader, Read};
 
 use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{
-    DocumentContent, ObjectKind, RecognizedObject, classify_document,
-};
-use crate::base::source::LineOrigins;
 use crate::base::source::{FilePosition, LONGEST, LineColumn, Source};
-use crate::base::yaml::{self, YamlDocument};
+use crate::base::yaml::{self, TextError};
 
+pub(crate) use copies::merge_files;
+pub(crate) use detect::{decode_head, is_compressed_export, is_export};
 pub(crate) use error::ExportError;
+pub(crate) use foreign_lines::KUBECTL_ERRORS;
 pub(crate) use section::ExportSection;
 
-use section::find_unused_fields;
+use copies::ObjectState;
+use document::{LocatedDocument, ObjectCollector};
+use section::ObjectText;
 use split::{Part, PartKind, split_stream};
 
 /// The maximum number of objects in one export.
 const MAX_OBJECTS: usize = 200_000;
-/// The maximum size of one export.
+/// The maximum size of one export, after decompression.
 pub(crate) const MAX_BYTES: u64 = 16 << 30;
 /// The maximum size of one object. etcd stores far less by default.
 const MAX_OBJECT_BYTES: usize = 32 << 20;
 /// An export below this size may use any YAML syntax, such as aliases across items.
 pub(crate) const HEAD_BYTES: u64 = 8 << 20;
-/// UTF-16, which Windows PowerShell writes, is converted in memory.
-const MAX_UTF16_BYTES: u64 = 1 << 30;
-/// The kinds that are kept besides the three: they have feature gates and the owners of Shoots.
-const RELATED_KINDS: [&str; 2] = ["Garden", "Project"];
 
-/// The objects of an export.
-#[derive(Default)]
+/// The objects of one file or cluster, before [`merge_files`] removes the outdated copies.
+pub(crate) struct ExportFile {
+    objects: Vec<StoredObject>,
+    warnings: Vec<ExportWarning>,
+}
+
+struct StoredObject {
+    key: OwnedObjectKey,
+    line: u32,
+    state: ObjectState,
+    text: ObjectText,
+}
+
+impl StoredObject {
+    fn sort_key(&self) -> (&str, &str, &str) {
+        (self.key.kind, &self.key.namespace, &self.key.name)
+    }
+}
+
+/// The objects that one file or cluster contributes.
 pub(crate) struct Export {
     pub shoots: ExportSection,
-    /// The profiles, and the objects of [`RELATED_KINDS`].
+    /// The profiles, Gardens and Projects.
     pub profiles: ExportSection,
     pub objects: Vec<ExportedObject>,
+    pub warnings: Vec<ExportWarning>,
+    /// Whether other files supply all of its objects.
+    pub is_replaced: bool,
 }
 
 #[derive(Clone)]
@@ -53,222 +77,192 @@ pub(crate) struct ExportedObject {
     pub identity: u64,
 }
 
-/// Reads exports into one [`Export`].
-pub(crate) struct ExportReader<'a> {
-    pub export: Export,
-    /// Whether an object has a manifest. Only such objects keep all of their fields.
-    pub has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool,
-    /// Called with the objects read so far, after each one. An error stops the reader.
-    pub observe: &'a mut dyn FnMut(&Export) -> io::Result<()>,
+/// Something to tell the user about a usable export. It is displayed after the name of the file.
+pub(crate) enum ExportWarning {
+    NoObjects,
+    LogLines {
+        count: usize,
+        line: u32,
+        message: String,
+    },
+    UnterminatedLine {
+        line: u32,
+    },
+    OutdatedCopies {
+        count: usize,
+    },
 }
 
-impl ExportReader<'_> {
-    /// Reads a whole export in any syntax that kubectl accepts. Replaces what was read before.
-    pub(crate) fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
-        let mut head = Vec::new();
-        (&mut *input).take(HEAD_BYTES).read_to_end(&mut head)?;
-        if matches!(head[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]) {
-            (&mut *input).take(MAX_UTF16_BYTES).read_to_end(&mut head)?;
-            let text =
-                yaml::decode_text(head).map_err(|_| ExportError::Syntax(FilePosition::START))?;
-            head = text.into_bytes();
+impl fmt::Display for ExportWarning {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoObjects => f.write_str(
+                "has no CloudProfile, NamespacedCloudProfile or Shoot; check that it is from the \
+                 garden cluster",
+            ),
+            Self::LogLines {
+                count: 1,
+                line,
+                message,
+            } => write!(f, "has a message from kubectl at line {line}: {message}"),
+            Self::LogLines {
+                count,
+                line,
+                message,
+            } => write!(
+                f,
+                "has {count} messages from kubectl, the first at line {line}: {message}"
+            ),
+            Self::UnterminatedLine { line } => write!(
+                f,
+                "ends within line {line}, unlike the output of kubectl; check that it is complete"
+            ),
+            Self::OutdatedCopies { count } => write!(
+                f,
+                "has {count} outdated {}; the newest copies are used, but objects that were \
+                 deleted since still count",
+                if *count == 1 { "object" } else { "objects" }
+            ),
         }
-        self.export = Export::default();
-        let Err(error) = self.append(&mut head.as_slice().chain(input)) else {
-            return Ok(());
-        };
-        let may_be_valid = matches!(
-            error,
-            ExportError::Syntax(_) | ExportError::NotAnObject(_) | ExportError::InvalidObject(_)
-        );
-        if !may_be_valid || head.len() as u64 >= HEAD_BYTES {
-            return Err(error);
+    }
+}
+
+/// Reads streams into one [`ExportFile`].
+pub(crate) struct ExportReader<'a> {
+    has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool,
+    observe: &'a mut dyn FnMut(usize, usize) -> io::Result<()>,
+    collector: ObjectCollector<'a>,
+    warnings: Vec<ExportWarning>,
+    documents: usize,
+}
+
+impl<'a> ExportReader<'a> {
+    /// Only the objects for which `has_manifest` is true keep all of their fields. `observe` gets
+    /// the number and size of the objects after each one, and stops the reader with an error.
+    pub(crate) fn new(
+        has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool,
+        observe: &'a mut dyn FnMut(usize, usize) -> io::Result<()>,
+    ) -> Self {
+        Self {
+            has_manifest,
+            observe,
+            collector: ObjectCollector::new(has_manifest),
+            warnings: Vec::new(),
+            documents: 0,
         }
-        self.read_unsplit(head).ok_or(error)
     }
 
-    /// Adds the objects of a stream that has kubectl's layout.
-    pub(crate) fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
-        let (known, mut counts) = (self.export.objects.len(), PartCounts::default());
-        let mut input = BufReader::with_capacity(64 << 10, input);
-        split_stream(&mut input, &mut |kind, part, is_json| {
-            self.add_part(kind, part, is_json, &mut counts)
-        })?;
-        match counts {
-            PartCounts { documents: 0, .. } => Err(ExportError::Empty),
-            PartCounts { others: 1.., .. } if self.export.objects.len() == known => {
-                Err(ExportError::OnlyOtherKinds)
-            }
-            _ => Ok(()),
+    /// Returns what was read, and starts over.
+    pub(crate) fn finish(&mut self) -> ExportFile {
+        let collector = ObjectCollector::new(self.has_manifest);
+        ExportFile {
+            objects: std::mem::replace(&mut self.collector, collector).objects,
+            warnings: std::mem::take(&mut self.warnings),
         }
+    }
+
+    /// The namespace of each object that has been read, in order.
+    pub(crate) fn namespaces(&self) -> impl ExactSizeIterator<Item = &str> {
+        let objects = self.collector.objects.iter();
+        objects.map(|object| object.key.namespace.as_str())
+    }
+
+    /// Whether an object that may be of use has been read.
+    pub(crate) fn has_objects(&self) -> bool {
+        self.collector.count() > self.collector.others
+    }
+
+    /// Reads a whole file, in any encoding and any syntax that kubectl accepts.
+    pub(crate) fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+        let (mut input, mut head) = (decode::decode(input)?, Vec::new());
+        input.by_ref().take(HEAD_BYTES).read_to_end(&mut head)?;
+        match self.append(&mut head.as_slice().chain(input)) {
+            Err(error) if error.is_malformed() && (head.len() as u64) < HEAD_BYTES => {
+                self.collector = self.read_unsplit(head).ok_or(error)?;
+                Ok(())
+            }
+            result => result,
+        }
+    }
+
+    /// Adds the objects of a UTF-8 stream whose List items do not depend on each other.
+    pub(crate) fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+        let (known, others) = (self.collector.objects.len(), self.collector.others);
+        self.documents = 0;
+        let mut input = BufReader::with_capacity(64 << 10, input);
+        let mut warnings = split_stream(&mut input, &mut |kind, part| self.add_part(kind, part))?;
+        if self.documents == 0 {
+            return Err(match warnings.pop() {
+                Some(ExportWarning::LogLines { message, .. }) => ExportError::Kubectl(message),
+                _ => ExportError::Empty,
+            });
+        }
+        if self.collector.others > others && self.collector.objects.len() == known {
+            return Err(ExportError::OnlyOtherKinds);
+        }
+        self.warnings.append(&mut warnings);
+        Ok(())
     }
 
     /// Parses a small export as a whole, because its items depend on their List.
-    fn read_unsplit(&mut self, bytes: Vec<u8>) -> Option<()> {
-        let text = yaml::decode_text(bytes).ok()?;
-        let lines = Source::new("", text);
-        self.export = Export::default();
-        for document in yaml::read(lines.text()) {
-            let locate = |byte: u32| {
-                let LineColumn { line, column } = lines.position(byte);
-                FilePosition { line, column, byte }
+    fn read_unsplit(&self, bytes: Vec<u8>) -> Option<ObjectCollector<'a>> {
+        let source = Source::new("", yaml::decode_text(bytes).ok()?);
+        let mut collector = ObjectCollector::new(self.has_manifest);
+        for document in &yaml::read(source.text()) {
+            let document = LocatedDocument {
+                document,
+                text: source.text(),
+                origins: None,
+                locate: &|byte| {
+                    let LineColumn { line, column } = source.position(byte);
+                    FilePosition { line, column, byte }
+                },
             };
-            self.add_document(&document, lines.text(), None, &locate, false)
-                .ok()?;
+            collector.add_document(&document).ok()?;
+            collector.end_list(None).ok()?;
         }
-        (!self.export.objects.is_empty()).then_some(())
+        (!collector.objects.is_empty()).then_some(collector)
     }
 
-    fn add_part(
-        &mut self,
-        kind: PartKind,
-        part: Part,
-        is_json: bool,
-        counts: &mut PartCounts,
-    ) -> Result<(), ExportError> {
+    fn add_part(&mut self, kind: PartKind, part: Part) -> Result<(), ExportError> {
         let Part { bytes, origins, .. } = part;
-        let text = yaml::decode_text(bytes)
-            .map_err(|(_, text)| ExportError::Syntax(origins.position(&text, 0)))?;
-        if kind != PartKind::Item
-            && let Some(error) = ExportError::from_kubectl_output(&text)
-        {
-            return Err(error);
-        }
+        let text = yaml::decode_text(bytes).map_err(|(error, text)| {
+            let offset = match error {
+                TextError::Utf8 { offset } => offset,
+                TextError::Utf16 { .. } => 0,
+            };
+            let line = origins.position(&text, offset).line;
+            ExportError::Binary { line }
+        })?;
         let locate = |offset: u32| origins.position(&text, offset as usize);
-        let documents = yaml::read(&text);
-        for document in &documents {
-            if is_json && !document.json || documents.len() > 1 {
-                return Err(ExportError::Syntax(locate(document.span.start)));
+        match &yaml::read(&text)[..] {
+            // The parser drops null, which `jq` prints for a missing field.
+            [] if kind == PartKind::Item || text.trim() == "null" => {
+                let line = locate(0).line;
+                return Err(ExportError::NotAnObject { line });
             }
-            let root = document.tree.root();
-            let root = root.map(|root| Cursor::new(&document.tree, &text, root));
-            if kind == PartKind::Envelope
-                && !root.is_some_and(|root| root.field("kind").string().ends_with("List"))
-            {
-                return Err(ExportError::Truncated);
+            [] => {}
+            [document] => {
+                self.documents += 1;
+                self.collector.add_document(&LocatedDocument {
+                    document,
+                    text: &text,
+                    origins: Some(&origins),
+                    locate: &locate,
+                })?;
             }
-            counts.documents += 1;
-            counts.others +=
-                self.add_document(document, &text, Some(&origins), &locate, is_json)?;
+            [_, second, ..] => return Err(ExportError::Syntax(locate(second.span.start))),
         }
-        if self.export.objects.len() + counts.others > MAX_OBJECTS {
+        if kind != PartKind::Item {
+            self.collector.end_list(None)?;
+        }
+        if self.collector.count() > MAX_OBJECTS {
             return Err(ExportError::TooManyObjects);
         }
-        if self.export.shoots.size() + self.export.profiles.size() > LONGEST as usize {
+        // Each object may still get a separator and a kind.
+        if self.collector.size + 128 * self.collector.count() > LONGEST as usize {
             return Err(ExportError::TooLarge);
         }
-        Ok((self.observe)(&self.export)?)
+        Ok((self.observe)(self.collector.count(), self.collector.size)?)
     }
-
-    /// Returns the number of objects of other kinds. With `origins`, the document is all of `text`.
-    fn add_document(
-        &mut self,
-        document: &YamlDocument<'_>,
-        text: &str,
-        origins: Option<&LineOrigins>,
-        locate: &dyn Fn(u32) -> FilePosition,
-        is_json: bool,
-    ) -> Result<usize, ExportError> {
-        let tree = &document.tree;
-        let mut problems = document.problems.iter();
-        if let Some(problem) = problems.find(|problem| problem.kind.rejects()) {
-            return Err(ExportError::Syntax(locate(problem.span.start)));
-        }
-        let root = tree.root().map(|root| Cursor::new(tree, text, root));
-        if root.is_some_and(|root| !root.field("metadata").field("continue").string().is_empty()) {
-            return Err(ExportError::Paginated);
-        }
-        let mut others = 0;
-        for content in classify_document(tree, text) {
-            let object = match content {
-                DocumentContent::Object(object) => object,
-                DocumentContent::List(_) => continue,
-                DocumentContent::Foreign(other) if other.kind.is_none() => {
-                    return Err(ExportError::NotAnObject(locate(other.at.start)));
-                }
-                DocumentContent::Foreign(other) if other.may_be_ours() => {
-                    return Err(ExportError::InvalidObject(locate(other.at.start)));
-                }
-                DocumentContent::Unknown(other) if ObjectKind::is_meant_by(*other.kind) => {
-                    return Err(ExportError::InvalidObject(locate(other.kind.span.start)));
-                }
-                DocumentContent::Foreign(other) => {
-                    let is_related = RELATED_KINDS.contains(&other.kind.unwrap_or_default());
-                    if let Some(origins) = origins.filter(|_| is_related && other.prefix.is_root())
-                    {
-                        let profiles = &mut self.export.profiles;
-                        profiles.push_verbatim((text, origins), &[], is_json);
-                    }
-                    others += usize::from(!is_related);
-                    continue;
-                }
-                // A newer Gardener may have more kinds.
-                DocumentContent::Unknown(_) => {
-                    others += 1;
-                    continue;
-                }
-            };
-            let start = locate(tree.span(object.node).start);
-            if object.meta.name.is_empty() || tree.get(object.node, "spec").is_none() {
-                return Err(ExportError::InvalidObject(start));
-            }
-            let key = object.owned_key();
-            let section = match object.kind {
-                ObjectKind::Shoot => &mut self.export.shoots,
-                _ => &mut self.export.profiles,
-            };
-            match origins.filter(|_| object.prefix.is_root()) {
-                Some(origins) if (self.has_manifest)(&key) => {
-                    section.push_verbatim((text, origins), &[], is_json);
-                }
-                Some(origins) => {
-                    let unused = find_unused_fields(document, text, object.node);
-                    section.push_verbatim((text, origins), &unused, is_json);
-                }
-                None => section.push_reformatted(tree, &object, start, is_json),
-            }
-            let identity = hash_identity(&object, tree.raw(object.node, text));
-            self.export.objects.push(ExportedObject { key, identity });
-        }
-        Ok(others)
-    }
-}
-
-#[derive(Default)]
-struct PartCounts {
-    documents: usize,
-    /// The objects of kinds that cpcap does not read.
-    others: usize,
-}
-
-fn hash_identity(object: &RecognizedObject<'_>, text: &str) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    object.meta.uid().unwrap_or(text).hash(&mut hasher);
-    hasher.finish()
-}
-
-/// Whether `head` starts with a List whose first profile or Shoot was read from an API server.
-pub(crate) fn is_export(mut head: &[u8]) -> bool {
-    if memchr::memmem::find(head, b"items").is_none() {
-        return false;
-    }
-    let mut is_stored = false;
-    // The error only ends the search.
-    drop(split_stream(&mut head, &mut |kind, part, _| {
-        if kind != PartKind::Item {
-            return Err(ExportError::Empty);
-        }
-        let text = String::from_utf8_lossy(&part.bytes);
-        for document in yaml::read(&text) {
-            if let [DocumentContent::Object(object)] = &classify_document(&document.tree, &text)[..]
-            {
-                let metadata = Cursor::new(&document.tree, &text, object.node).field("metadata");
-                is_stored =
-                    metadata.field("uid").is_set() || metadata.field("resourceVersion").is_set();
-                return Err(ExportError::Empty);
-            }
-        }
-        Ok(())
-    }));
-    is_stored
 }

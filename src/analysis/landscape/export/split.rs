@@ -1,18 +1,26 @@
-//! Cuts a stream of YAML or JSON into documents and List items, without parsing them.
+//! Cuts a stream of YAML and JSON into documents and List items, without parsing them.
+//!
+//! The stream may be the output of several commands, appended without separators.
 
+use std::collections::HashSet;
 use std::io::{BufRead, Read as _};
 
-use super::{ExportError, MAX_BYTES, MAX_OBJECT_BYTES};
-use crate::base::source::LineOrigins;
-use crate::base::source::{FilePosition, Span};
+use super::foreign_lines::{is_log_line, quote, reject_other_output};
+use super::{ExportError, ExportWarning, MAX_BYTES, MAX_OBJECT_BYTES};
+use crate::base::source::{FilePosition, LineOrigins, Span};
 
-/// JSON is read in fragments of at most this size, because all of it can be on one line.
+/// Lines are read in fragments of about this size, because all of the JSON can be on one line.
 const FRAGMENT_BYTES: u64 = 64 << 10;
+/// The number of bytes that tell what a line or document is.
+const LOOKAHEAD_BYTES: usize = 1 << 10;
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
+/// The document that stands for a JSON array, whose elements follow as documents.
+pub(super) const EMPTY_ARRAY: &str = "[]";
+const ESCAPE: u8 = 0x1b;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PartKind {
-    /// An item of a List.
+    /// An item of a List or of a YAML sequence.
     Item,
     /// What remains of a List after its items, which come first.
     Envelope,
@@ -50,57 +58,154 @@ impl Part {
     }
 }
 
-/// Receives each part, and whether the stream is JSON.
-pub(super) type Consumer<'a> = dyn FnMut(PartKind, Part, bool) -> Result<(), ExportError> + 'a;
+pub(super) type Consumer<'a> = dyn FnMut(PartKind, Part) -> Result<(), ExportError> + 'a;
 
 /// Passes each part of `input` to `consume`, in order.
 pub(super) fn split_stream(
     input: &mut dyn BufRead,
     consume: &mut Consumer<'_>,
-) -> Result<(), ExportError> {
-    let mut parts = PendingParts {
-        consume,
-        document: Part::default(),
-        item: None,
-        has_items: false,
-        is_json: false,
+) -> Result<Vec<ExportWarning>, ExportError> {
+    let mut splitter = Splitter {
+        parts: PendingParts {
+            consume,
+            document: Part::default(),
+            item: None,
+            has_items: false,
+        },
+        json: JsonState::default(),
+        yaml: YamlState::default(),
+        position: FilePosition::START,
+        line: LineState::Start,
+        first_log_line: None,
+        log_lines: 0,
     };
-    let (mut json, mut yaml) = (JsonState::default(), YamlState::default());
-    let (mut line, mut total) = (Vec::new(), 0);
-    let mut position = FilePosition::START;
-    if input.fill_buf()?.starts_with(BYTE_ORDER_MARK) {
-        input.consume(BYTE_ORDER_MARK.len());
-        position.byte = Span::at(BYTE_ORDER_MARK.len()).start;
+    let (mut fragment, mut used, mut total) = (Vec::new(), 0, 0);
+    loop {
+        let rest = &fragment[used..];
+        if rest.len() < LOOKAHEAD_BYTES && !rest.ends_with(b"\n") {
+            fragment.drain(..std::mem::take(&mut used));
+            let mut input = (&mut *input).take(FRAGMENT_BYTES);
+            total += input.read_until(b'\n', &mut fragment)? as u64;
+            let line = splitter.position.line;
+            if total > MAX_BYTES || line == u32::MAX - 1 {
+                return Err(ExportError::TooLarge);
+            }
+            match memchr::memchr2(0, ESCAPE, &fragment).map(|index| fragment[index]) {
+                Some(ESCAPE) if !fragment.contains(&0) => {
+                    return Err(ExportError::ColorCodes { line });
+                }
+                Some(_) => return Err(ExportError::Binary { line }),
+                None if fragment.is_empty() => return splitter.finish(),
+                None => {}
+            }
+        }
+        used += splitter.push(&fragment[used..])?;
     }
-    let is_json = input.fill_buf()?.trim_ascii_start().starts_with(b"{");
-    parts.is_json = is_json;
-    let limit = match is_json {
-        true => FRAGMENT_BYTES,
-        false => MAX_OBJECT_BYTES as u64 + 1,
-    };
-    while (&mut *input).take(limit).read_until(b'\n', &mut line)? > 0 {
-        total += line.len() as u64;
-        if total > MAX_BYTES || position.line == u32::MAX - 1 {
-            return Err(ExportError::TooLarge);
+}
+
+/// What the next bytes are.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LineState {
+    /// The start of a line, or what follows a JSON document on its last line.
+    Start,
+    /// The rest of a long line.
+    Continued,
+    /// The rest of a long log line.
+    Skipped,
+}
+
+struct Splitter<'a, 'c> {
+    parts: PendingParts<'a, 'c>,
+    json: JsonState,
+    yaml: YamlState,
+    position: FilePosition,
+    line: LineState,
+    first_log_line: Option<(u32, String)>,
+    log_lines: usize,
+}
+
+impl Splitter<'_, '_> {
+    /// Takes at least one byte from `bytes`, which are all or part of a line. Returns how many.
+    fn push(&mut self, bytes: &[u8]) -> Result<usize, ExportError> {
+        let start = self.position;
+        let is_start = self.line == LineState::Start;
+        if is_start && bytes.starts_with(BYTE_ORDER_MARK) {
+            self.position.byte = advance_position(start, BYTE_ORDER_MARK.len()).byte;
+            return Ok(BYTE_ORDER_MARK.len());
         }
-        match is_json {
-            true => json.push_fragment(&line, position, &mut parts)?,
-            false => yaml.push_line(&line, position, &mut parts)?,
+        let mut used = bytes.len();
+        if is_start && is_log_line(bytes) {
+            self.log_lines += 1;
+            self.first_log_line
+                .get_or_insert_with(|| (start.line, quote(bytes)));
+            // An empty line keeps the numbers of the following ones.
+            self.parts.push(b"\n", start)?;
+            self.line = LineState::Skipped;
+        } else if is_start {
+            self.line = LineState::Continued;
+            if !bytes.starts_with(b" ") {
+                reject_other_output(bytes)?;
+            }
+            if !self.json.is_open() && !self.starts_json(bytes) {
+                self.yaml.push_line(bytes, start, &mut self.parts)?;
+            } else {
+                self.yaml.end_content(start.line, &mut self.parts)?;
+                used = self.push_json(bytes)?;
+            }
+        } else if self.json.is_open() && self.line == LineState::Continued {
+            used = self.push_json(bytes)?;
+        } else if self.line == LineState::Continued {
+            self.parts.push(bytes, start)?;
         }
-        position = match line.last() {
-            Some(b'\n') => FilePosition {
-                line: position.line + 1,
-                column: 1,
-                ..advance_position(position, line.len())
-            },
-            _ => advance_position(position, line.len()),
+        self.position = advance_position(start, used);
+        if bytes[..used].ends_with(b"\n") {
+            (self.position.line, self.position.column) = (start.line + 1, 1);
+            self.line = LineState::Start;
+        }
+        Ok(used)
+    }
+
+    fn starts_json(&self, line: &[u8]) -> bool {
+        let content = match self.yaml.has_content {
+            true => line,
+            false => line.trim_ascii_start(),
         };
-        line.clear();
+        matches!(content, [b'{' | b'[', ..])
     }
-    if json.depth > 0 {
-        return Err(ExportError::Truncated);
+
+    fn push_json(&mut self, bytes: &[u8]) -> Result<usize, ExportError> {
+        let used = self.json.push(bytes, self.position, &mut self.parts)?;
+        if !self.json.is_open() {
+            self.line = LineState::Start;
+        }
+        Ok(used)
     }
-    parts.end_document()
+
+    fn finish(mut self) -> Result<Vec<ExportWarning>, ExportError> {
+        let is_inside_line = self.line == LineState::Continued;
+        let line = self.position.line - u32::from(self.position.column == 1);
+        if self.json.is_open() {
+            return Err(ExportError::Truncated { line });
+        }
+        let mut warnings = Vec::new();
+        let is_cut = is_inside_line && self.yaml.is_kubernetes();
+        // Nothing marks the end of a YAML object, but kubectl always ends its last line.
+        if is_cut && (self.yaml.in_items || self.yaml.has_key("spec")) {
+            warnings.push(ExportWarning::UnterminatedLine { line });
+        }
+        match self.yaml.end_document(line, &mut self.parts) {
+            Err(error) if is_cut && error.is_malformed() => Err(ExportError::Truncated { line }),
+            result => result,
+        }?;
+        if let Some((line, message)) = self.first_log_line {
+            warnings.push(ExportWarning::LogLines {
+                count: self.log_lines,
+                line,
+                message,
+            });
+        }
+        Ok(warnings)
+    }
 }
 
 fn advance_position(position: FilePosition, columns: usize) -> FilePosition {
@@ -121,7 +226,6 @@ struct PendingParts<'a, 'c> {
     item: Option<Part>,
     /// Whether items were cut from `document`.
     has_items: bool,
-    is_json: bool,
 }
 
 impl PendingParts<'_, '_> {
@@ -137,37 +241,45 @@ impl PendingParts<'_, '_> {
     }
 
     fn end_item(&mut self) -> Result<(), ExportError> {
-        self.item.take().map_or(Ok(()), |item| {
-            (self.consume)(PartKind::Item, item, self.is_json)
-        })
+        let item = self.item.take();
+        item.map_or(Ok(()), |item| (self.consume)(PartKind::Item, item))
     }
 
     fn end_document(&mut self) -> Result<(), ExportError> {
         self.end_item()?;
-        let kind = match std::mem::take(&mut self.has_items) {
-            true => PartKind::Envelope,
-            false => PartKind::Document,
-        };
-        (self.consume)(kind, std::mem::take(&mut self.document), self.is_json)
+        let document = std::mem::take(&mut self.document);
+        match std::mem::take(&mut self.has_items) {
+            true => (self.consume)(PartKind::Envelope, document),
+            false if document.bytes.trim_ascii().is_empty() => Ok(()),
+            false => (self.consume)(PartKind::Document, document),
+        }
     }
 }
 
 #[derive(Default)]
 struct JsonState {
+    /// Whether an array is open around the documents, as `jq .items` and `jq --slurp` write it.
+    in_array: bool,
+    /// The number of open brackets in the document.
     depth: usize,
     in_string: bool,
     is_escaped: bool,
-    /// Whether the array of a top-level `items` key is open.
+    /// Whether the array of the document's `items` key is open.
     in_items: bool,
 }
 
 impl JsonState {
-    fn push_fragment(
+    fn is_open(&self) -> bool {
+        self.in_array || self.depth > 0
+    }
+
+    /// Takes `bytes` up to the end of the outermost value, and returns their number.
+    fn push(
         &mut self,
         bytes: &[u8],
         start: FilePosition,
         parts: &mut PendingParts<'_, '_>,
-    ) -> Result<(), ExportError> {
+    ) -> Result<usize, ExportError> {
         // The bytes before `copied` are either in a part or not needed.
         let mut copied = match start.column {
             1 => count_spaces(bytes),
@@ -175,6 +287,9 @@ impl JsonState {
         };
         for (index, &byte) in bytes.iter().enumerate().skip(copied) {
             if self.in_string {
+                if byte == b'\n' {
+                    return Err(ExportError::Syntax(advance_position(start, index)));
+                }
                 self.in_string = self.is_escaped || byte != b'"';
                 self.is_escaped = !self.is_escaped && byte == b'\\';
                 continue;
@@ -185,16 +300,37 @@ impl JsonState {
             };
             match (byte, self.depth) {
                 (b'"', _) => self.in_string = true,
+                (b'[', 0) if !self.in_array => {
+                    parts.end_document()?;
+                    parts.push(EMPTY_ARRAY.as_bytes(), advance_position(start, index))?;
+                    parts.end_document()?;
+                    (self.in_array, copied) = (true, index + 1);
+                    continue;
+                }
+                (b',' | b']' | b'{', 0) => {
+                    // Anything between two documents is a document too, and is refused as such.
+                    copy_until(index, parts)?;
+                    parts.end_document()?;
+                    if byte == b']' {
+                        self.in_array = false;
+                        return Ok(index + 1);
+                    }
+                    copied += usize::from(byte == b',');
+                }
                 (b'[', 1) => {
                     copy_until(index, parts)?;
                     let key = parts.document.bytes.trim_ascii_end().strip_suffix(b":");
-                    self.in_items = key.is_some_and(|key| key.ends_with(b"\"items\""));
+                    self.in_items =
+                        key.is_some_and(|key| key.trim_ascii_end().ends_with(b"\"items\""));
                 }
                 (b'{', 2) if self.in_items => {
                     copy_until(index, parts)?;
                     parts.start_item()?;
                 }
-                (b',', 2) if self.in_items => copied = index + 1,
+                (b',', 2) if self.in_items => {
+                    copy_until(index, parts)?;
+                    copied += 1;
+                }
                 (b'}', 3) if self.in_items => {
                     copy_until(index + 1, parts)?;
                     parts.end_item()?;
@@ -203,7 +339,12 @@ impl JsonState {
                 (b'}', 1) => {
                     copy_until(index + 1, parts)?;
                     parts.end_document()?;
+                    if !self.in_array {
+                        self.depth = 0;
+                        return Ok(index + 1);
+                    }
                 }
+                (b']', 1) => return Err(ExportError::Syntax(advance_position(start, index))),
                 _ => {}
             }
             match byte {
@@ -212,13 +353,18 @@ impl JsonState {
                 _ => {}
             }
         }
-        parts.push(&bytes[copied..], advance_position(start, copied))
+        parts.push(&bytes[copied..], advance_position(start, copied))?;
+        Ok(bytes.len())
     }
 }
 
+/// The state of a document in block style.
 #[derive(Default)]
 struct YamlState {
-    /// Whether the block of a top-level `items` key is open.
+    has_content: bool,
+    /// The top-level keys so far. One that is repeated starts the next document.
+    keys: HashSet<Vec<u8>>,
+    /// Whether the block of a top-level `items` key is open, or the document is a sequence.
     in_items: bool,
     /// The indentation of the dashes in that block.
     dash: Option<usize>,
@@ -227,6 +373,14 @@ struct YamlState {
 }
 
 impl YamlState {
+    fn has_key(&self, key: &str) -> bool {
+        self.keys.contains(key.as_bytes())
+    }
+
+    fn is_kubernetes(&self) -> bool {
+        self.in_items || self.has_key("apiVersion") || self.has_key("kind")
+    }
+
     fn push_line(
         &mut self,
         line: &[u8],
@@ -235,7 +389,9 @@ impl YamlState {
     ) -> Result<(), ExportError> {
         let indent = count_spaces(line);
         let content = &line[indent..];
-        let is_blank = |text: &[u8]| matches!(text.first(), None | Some(b'\r' | b'\n' | b'#'));
+        let is_dash = matches!(content, [b'-', b' ' | b'\r' | b'\n', ..]);
+        self.in_items |= is_dash && !self.has_content;
+        self.has_content |= !is_blank(content);
         if self.in_items {
             if is_blank(content) || self.dash.is_some_and(|dash| indent > dash) {
                 if indent < self.margin && !is_blank(content) {
@@ -244,24 +400,63 @@ impl YamlState {
                 let removed = indent.min(self.margin);
                 return parts.push(&line[removed..], advance_position(start, removed));
             }
-            if let [b'-', b' ' | b'\r' | b'\n', ..] = content
-                && *self.dash.get_or_insert(indent) == indent
-            {
+            if is_dash && *self.dash.get_or_insert(indent) == indent {
                 let first = indent + 1 + count_spaces(&content[1..]);
                 self.margin = if is_blank(&line[first..]) { 0 } else { first };
                 parts.start_item()?;
                 return parts.push(&line[first..], advance_position(start, first));
             }
-            parts.end_item()?;
-            *self = Self::default();
         }
-        if line
-            .strip_prefix(b"---")
-            .is_some_and(|rest| is_blank(rest.trim_ascii_start()))
+        if let [b'-', b'-', b'-', rest @ ..] | [b'.', b'.', b'.', rest @ ..] = line
+            && is_blank(rest)
         {
-            return parts.end_document();
+            return self.end_document(start.line, parts);
         }
-        self.in_items = line.trim_ascii_end() == b"items:";
+        let key = find_top_level_key(line);
+        let ends_sequence = self.in_items && self.keys.is_empty();
+        if ends_sequence || key.is_some_and(|key| self.keys.contains(key)) {
+            self.end_document(start.line, parts)?;
+            self.has_content = true;
+        }
+        parts.end_item()?;
+        self.keys.extend(key.map(<[u8]>::to_vec));
+        self.in_items = line.strip_prefix(b"items:").is_some_and(is_blank);
+        (self.dash, self.margin) = (None, 0);
         parts.push(line, start)
     }
+
+    /// Ends the document if it has more than comments.
+    fn end_content(
+        &mut self,
+        line: u32,
+        parts: &mut PendingParts<'_, '_>,
+    ) -> Result<(), ExportError> {
+        match self.has_content {
+            true => self.end_document(line, parts),
+            false => Ok(()),
+        }
+    }
+
+    fn end_document(
+        &mut self,
+        line: u32,
+        parts: &mut PendingParts<'_, '_>,
+    ) -> Result<(), ExportError> {
+        // kubectl sorts the keys, so the `kind` of a List marks the end of its items.
+        if self.has_key("apiVersion") && self.has_key("items") && !self.has_key("kind") {
+            return Err(ExportError::Truncated { line });
+        }
+        *self = Self::default();
+        parts.end_document()
+    }
+}
+
+fn is_blank(text: &[u8]) -> bool {
+    matches!(text.trim_ascii_start(), [] | [b'#', ..])
+}
+
+fn find_top_level_key(line: &[u8]) -> Option<&[u8]> {
+    let length = line.iter().position(|byte| !byte.is_ascii_alphabetic())?;
+    let is_key = matches!(line[length..], [b':'] | [b':', b' ' | b'\r' | b'\n', ..]);
+    (is_key && length > 0).then_some(&line[..length])
 }

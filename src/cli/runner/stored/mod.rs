@@ -2,28 +2,23 @@
 
 mod identity;
 mod live;
+mod relay;
+mod source;
 
-use std::fs::File;
-use std::io::{self, Read};
 use std::path::Path;
 
-use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::coverage::Coverage;
-use crate::analysis::landscape::export::{Export, ExportError, ExportReader, MAX_BYTES};
 use crate::base::config::file::{ManifestSource, NAME};
-use crate::base::deployment::OwnedObjectKey;
-use crate::cli::disk::describe_io_error;
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence};
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
-use crate::cli::repository::Confinement;
 use crate::cli::runner::{LoadedInputs, require_one_landscape};
-use crate::cli::{CliError, CliResult, Io, inputs, memory, progress};
+use crate::cli::{CliError, CliResult, Io, inputs};
 
 pub(in crate::cli) use identity::StoredRole;
 
-use identity::{LoadedExport, ManifestIndex};
-use live::Kubectl;
+use identity::ManifestIndex;
+use source::ExportSource;
 
 /// The command that writes an export.
 const EXPORT_COMMAND: &str = "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml";
@@ -52,14 +47,14 @@ pub(super) fn load_stored_objects(
         .iter()
         .map(|loaded| ManifestIndex::new(loaded, role))
         .collect();
-    let mut loaded_exports: Vec<(&ExportOrigin, Vec<LoadedExport>)> = Vec::new();
-    let mut selected: Vec<Vec<(Precedence, usize)>> = Vec::new();
+    let mut source = ExportSource::new(reader, &indexes, role != StoredRole::Profiles);
+    let mut selected = Vec::new();
     for name in &names {
-        let mut exports: Vec<(Precedence, usize)> = Vec::new();
+        let mut exports: Vec<&ExportRequest> = Vec::new();
         let applies =
             |request: &&ExportRequest| request.landscape.is_none() || request.landscape == *name;
         for request in requests.iter().filter(applies) {
-            let has = |precedence| exports.iter().any(|(other, _)| *other <= precedence);
+            let has = |precedence| exports.iter().any(|other| other.precedence <= precedence);
             if request.setting.is_some() && has(Precedence::Live) {
                 continue;
             }
@@ -72,34 +67,13 @@ pub(super) fn load_stored_objects(
                 io.complain(&format!("warning: {message}"));
                 continue;
             }
-            let known = loaded_exports
-                .iter()
-                .position(|(origin, _)| **origin == request.origin);
-            let position = known.unwrap_or(loaded_exports.len());
-            if known.is_none() {
-                let mut source = ExportSource {
-                    reader,
-                    indexes: &indexes,
-                    landscapes,
-                };
-                loaded_exports.push((&request.origin, source.read(&request.origin, io)?));
-            }
-            if exports.iter().all(|(_, other)| *other != position) {
-                exports.push((request.precedence, position));
-            }
+            exports.push(request);
         }
-        selected.push(exports);
+        selected.push(source.load(&exports, landscapes, io)?);
     }
     for ((loaded, index), exports) in landscapes.iter_mut().zip(&indexes).zip(selected) {
-        let exports: Vec<_> = exports
-            .into_iter()
-            .flat_map(|(precedence, position)| {
-                loaded_exports[position]
-                    .1
-                    .iter()
-                    .map(move |export| (precedence, export))
-            })
-            .collect();
+        let exports = exports.iter();
+        let exports: Vec<_> = exports.map(|(rank, export)| (*rank, &**export)).collect();
         index.add_exports(loaded, &exports, role, names_files);
         let summaries = loaded.sources.deployment().exports.iter();
         let stored: usize = summaries.map(|export| export.shoots_without_manifest).sum();
@@ -198,124 +172,4 @@ fn describe_missing_setting(request: &ExportRequest, cwd: &Path) -> Option<Strin
             inputs::format_path(path)
         )
     })
-}
-
-/// Reads exports into the sources of all landscapes, which share their file IDs.
-struct ExportSource<'r, 'a> {
-    reader: &'r InputReader<'r>,
-    indexes: &'r [ManifestIndex],
-    landscapes: &'r mut [LoadedInputs<'a>],
-}
-
-impl ExportSource<'_, '_> {
-    fn read(&mut self, origin: &ExportOrigin, io: &mut Io<'_>) -> CliResult<Vec<LoadedExport>> {
-        let indexes = self.indexes;
-        let has_manifest = |key: &OwnedObjectKey| indexes.iter().any(|index| index.contains(key));
-        let mut checked_size = 0;
-        let mut observe = |export: &Export| {
-            progress::set_read_count(export.objects.len());
-            let size = (export.shoots.size() + export.profiles.size()) as u64;
-            if size.abs_diff(checked_size) > checked_size / 4 {
-                checked_size = size;
-                memory::ensure_available(size, memory::EXPORT_FACTOR).map_err(io::Error::other)?;
-            }
-            Ok(())
-        };
-        let mut reader = ExportReader {
-            export: Export::default(),
-            has_manifest: &has_manifest,
-            observe: &mut observe,
-        };
-        let mut exports = Vec::new();
-        match origin {
-            ExportOrigin::Cluster => {
-                let kubectl = Kubectl::new(&self.reader.options().stored, io.env);
-                let namespaces = indexes.iter().flat_map(ManifestIndex::namespaces).collect();
-                let namespaces = kubectl
-                    .read(&namespaces, &mut reader)
-                    .map_err(CliError::operation)?;
-                let export = self.add(kubectl.cluster_name(), "<live>", "<live>", reader.export);
-                exports.push(LoadedExport {
-                    namespaces,
-                    ..export
-                });
-            }
-            ExportOrigin::Stdin => {
-                let name = &self.reader.options().stdin_filename;
-                read_export(name, Ok(&mut *io.stdin), &mut reader)?;
-                exports.push(self.add(name.clone(), name, name, reader.export));
-            }
-            ExportOrigin::Path(path) => {
-                let files = inputs::find_files(path, &io.cwd)
-                    .map_err(|failure| CliError::input(failure.to_string()))?;
-                for (name, path) in files {
-                    read_export(&name, open_export(&path, &io.cwd), &mut reader)?;
-                    let export = std::mem::take(&mut reader.export);
-                    let path = inputs::absolute_name(&path);
-                    exports.push(self.add(name.clone(), &name, &path, export));
-                }
-            }
-        }
-        progress::set_read_count(0);
-        for export in exports.iter().filter(|export| export.objects.is_empty()) {
-            io.complain(&format!(
-                "warning: {} has no CloudProfile, NamespacedCloudProfile or Shoot; check that it \
-                 is from the garden cluster",
-                export.name
-            ));
-        }
-        Ok(exports)
-    }
-
-    fn add(&mut self, name: String, file_name: &str, path: &str, export: Export) -> LoadedExport {
-        let sections = [(false, export.profiles), (true, export.shoots)];
-        let [profiles, shoots] = sections.map(|(has_shoots, section)| {
-            let label = if has_shoots { "shoots" } else { "profiles" };
-            let source = section
-                .into_source(file_name, has_shoots)
-                .at(format!("{path}#{label}"));
-            let ids = self.landscapes.iter_mut();
-            let ids: Vec<_> = ids
-                .map(|loaded| loaded.sources.add(source.clone()))
-                .collect();
-            InputFile {
-                file: ids[0],
-                fault: None,
-            }
-        });
-        LoadedExport {
-            name,
-            shoots,
-            profiles,
-            objects: export.objects,
-            namespaces: None,
-        }
-    }
-}
-
-fn open_export(path: &Path, cwd: &Path) -> Result<File, ExportError> {
-    Confinement::new(cwd)
-        .check(path)
-        .map_err(io::Error::other)?;
-    let file = File::open(path)?;
-    match file.metadata()?.len() > MAX_BYTES {
-        true => Err(ExportError::TooLarge),
-        false => Ok(file),
-    }
-}
-
-fn read_export(
-    name: &str,
-    input: Result<impl Read, ExportError>,
-    reader: &mut ExportReader<'_>,
-) -> CliResult<()> {
-    input
-        .and_then(|mut input| reader.read(&mut input))
-        .map_err(|error| {
-            let reason = match &error {
-                ExportError::Io(error) => describe_io_error(error),
-                other => other.to_string(),
-            };
-            CliError::input(format!("cannot use the export {name}: {reason}"))
-        })
 }

@@ -1,0 +1,250 @@
+//! Merges export files, so that each object counts once and their order does not matter.
+
+use std::cmp::Ordering;
+use std::fmt;
+use std::hash::{DefaultHasher, Hash, Hasher as _};
+
+use super::section::ExportSection;
+use super::unused_fields::{ROTATION, UNUSED_FIELDS};
+use super::{Export, ExportFile, ExportWarning, ExportedObject, StoredObject};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree};
+
+/// What tells the copies of an object apart. The fields are in order of preference for a copy.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ObjectState {
+    generation: Option<i64>,
+    resource_version: Option<u128>,
+    /// Server-side apply needs them, and kubectl hides them by default.
+    has_managed_fields: bool,
+    uid: Option<u64>,
+}
+
+impl ObjectState {
+    pub(super) fn read(object: Cursor<'_>) -> Self {
+        let metadata = object.field("metadata");
+        Self {
+            generation: *metadata.field("generation").integer(),
+            resource_version: metadata.field("resourceVersion").string().parse().ok(),
+            has_managed_fields: metadata.field("managedFields").is_set(),
+            uid: metadata.field("uid").optional_string().map(hash),
+        }
+    }
+}
+
+impl StoredObject {
+    /// Returns whether this copy, which sorts after `other`, is newer rather than equal.
+    fn replaces(&self, other: &Self) -> Result<bool, ConflictReason> {
+        fn compare_known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
+            let both = one.zip(other);
+            both.map_or(Ordering::Equal, |(one, other)| one.cmp(&other))
+        }
+        let (new, old) = (self.state, other.state);
+        if compare_known(new.uid, old.uid).is_ne() {
+            return Err(ConflictReason::DifferentUid);
+        }
+        let by_generation = compare_known(new.generation, old.generation);
+        let by_version = compare_known(new.resource_version, old.resource_version);
+        if by_generation.then(by_version).is_gt() && by_version.is_ge() {
+            return Ok(true);
+        }
+        match self.hash_content() == other.hash_content() {
+            true => Ok(false),
+            false => Err(ConflictReason::UnknownAge),
+        }
+    }
+
+    /// A hash that is the same in YAML and JSON, and for any order of keys.
+    fn hash_content(&self) -> u64 {
+        let ignored = [UNUSED_FIELDS, &[ROTATION, &["metadata", "uid"]]].concat();
+        let documents = yaml::read(self.text.as_str());
+        let tree = documents.first().map(|document| &document.tree);
+        tree.and_then(|tree| Some(hash_node(tree, tree.root()?, &ignored)))
+            .unwrap_or_default()
+    }
+}
+
+fn hash(value: impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
+}
+
+/// Hashes a value without the `ignored` paths. An empty map counts as absent, like null.
+fn hash_node(tree: &Tree<'_>, node: NodeId, ignored: &[&[&str]]) -> u64 {
+    match tree.value(node) {
+        NodeValue::Null | NodeValue::Invalid => 0,
+        NodeValue::Bool(value) => hash(value),
+        NodeValue::Int(value) => hash(value),
+        NodeValue::Float(value) => hash(value.to_bits()),
+        NodeValue::String(value) => hash(value),
+        NodeValue::Sequence => {
+            let items = tree.items(node).iter();
+            items.fold(1, |sum, item| hash((sum, hash_node(tree, *item, &[]))))
+        }
+        NodeValue::Mapping => tree.entries(node).fold(0, |sum, entry| {
+            let key = tree.key(entry.key);
+            let below = ignored.iter().filter_map(|path| path.strip_prefix(&[key]));
+            let below: Vec<_> = below.collect();
+            if below.iter().any(|path| path.is_empty()) {
+                return sum;
+            }
+            match hash_node(tree, entry.value, &below) {
+                0 => sum,
+                value => sum.wrapping_add(hash((key, value))),
+            }
+        }),
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+enum ConflictReason {
+    DifferentUid,
+    UnknownAge,
+}
+
+/// Two copies of an object, neither of which is known to replace the other.
+#[derive(Debug)]
+pub(crate) struct ConflictingCopies {
+    object: String,
+    locations: String,
+    reason: ConflictReason,
+}
+
+impl ConflictingCopies {
+    fn new(one: &ObjectCopy, other: &ObjectCopy, names: &[&str], reason: ConflictReason) -> Self {
+        let locate = |copy: &ObjectCopy| (names[copy.file], copy.object.line);
+        let (one_at, other_at) = (locate(one), locate(other));
+        let (first, second) = (one_at.min(other_at), one_at.max(other_at));
+        let key = &one.object.key;
+        Self {
+            object: format!("{} {}", key.kind, qualified_name(&key.namespace, &key.name)),
+            locations: format!("{}:{} and {}:{}", first.0, first.1, second.0, second.1),
+            reason,
+        }
+    }
+}
+
+impl fmt::Display for ConflictingCopies {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let reason = match self.reason {
+            ConflictReason::DifferentUid => {
+                "their UIDs differ, so it was recreated or they are from different gardens"
+            }
+            ConflictReason::UnknownAge => {
+                "`generation` and `resourceVersion` do not show which is newer"
+            }
+        };
+        write!(
+            f,
+            "{} has conflicting copies at {}: {reason}; use only the current export of one garden",
+            self.object, self.locations
+        )
+    }
+}
+
+impl std::error::Error for ConflictingCopies {}
+
+/// An object, and the index of its file.
+struct ObjectCopy {
+    file: usize,
+    object: StoredObject,
+}
+
+/// What one file contributes.
+#[derive(Default)]
+struct FileResult {
+    objects: Vec<StoredObject>,
+    warnings: Vec<ExportWarning>,
+    has_profile_or_shoot: bool,
+    outdated: usize,
+}
+
+/// Keeps the newest copy of each object, and sorts the objects of each file as kubectl does.
+/// Returns one export for each file, in the same order.
+pub(crate) fn merge_files(
+    files: Vec<(&str, ExportFile)>,
+) -> Result<Vec<Export>, ConflictingCopies> {
+    let (mut names, mut results, mut copies) = (Vec::new(), Vec::new(), Vec::new());
+    for (file, (name, ExportFile { objects, warnings })) in files.into_iter().enumerate() {
+        let mut kinds = objects.iter().map(|object| object.key.kind);
+        names.push(name);
+        results.push(FileResult {
+            warnings,
+            has_profile_or_shoot: kinds.any(|kind| ObjectKind::from_name(kind).is_some()),
+            ..FileResult::default()
+        });
+        copies.extend(
+            objects
+                .into_iter()
+                .map(|object| ObjectCopy { file, object }),
+        );
+    }
+    // The newest copy comes first. Of equal ones that is the last by name, as for dated files.
+    copies.sort_by(|a, b| {
+        let rank = |copy: &ObjectCopy| (copy.object.state, names[copy.file], copy.object.line);
+        let by_name = a.object.sort_key().cmp(&b.object.sort_key());
+        by_name.then_with(|| rank(b).cmp(&rank(a)))
+    });
+    let mut kept: Vec<ObjectCopy> = Vec::new();
+    for copy in copies {
+        let rivals = kept.iter().rev();
+        let rivals = rivals.take_while(|rival| rival.object.key == copy.object.key);
+        let outcomes: Vec<_> = rivals
+            .map(|rival| (rival, rival.object.replaces(&copy.object)))
+            .collect();
+        if let Some(is_outdated) = outcomes.iter().find_map(|(_, outcome)| outcome.ok()) {
+            results[copy.file].outdated += usize::from(is_outdated);
+            continue;
+        }
+        for (rival, outcome) in outcomes {
+            // Files of plain manifests may describe different landscapes, so both copies remain,
+            // and whatever depends on the difference is unknown.
+            let is_exported = rival.object.state.uid.and(copy.object.state.uid).is_some();
+            if let Err(reason) = outcome
+                && (is_exported || rival.file == copy.file)
+            {
+                return Err(ConflictingCopies::new(&copy, rival, &names, reason));
+            }
+        }
+        kept.push(copy);
+    }
+    for ObjectCopy { file, object } in kept {
+        results[file].objects.push(object);
+    }
+    Ok(results.into_iter().map(FileResult::into_export).collect())
+}
+
+impl FileResult {
+    fn into_export(mut self) -> Export {
+        if !self.has_profile_or_shoot {
+            self.warnings.push(ExportWarning::NoObjects);
+        }
+        if let count @ 1.. = self.outdated {
+            self.warnings.push(ExportWarning::OutdatedCopies { count });
+        }
+        let is_replaced = self.has_profile_or_shoot && self.objects.is_empty();
+        let (mut shoots, mut profiles, mut objects) = (Vec::new(), Vec::new(), Vec::new());
+        for StoredObject {
+            key, state, text, ..
+        } in self.objects
+        {
+            let identity = state.uid.unwrap_or_else(|| hash(text.as_str()));
+            match key.is_shoot() {
+                true => shoots.push(text),
+                false => profiles.push(text),
+            }
+            if ObjectKind::from_name(key.kind).is_some() {
+                objects.push(ExportedObject { key, identity });
+            }
+        }
+        Export {
+            shoots: ExportSection::new(shoots),
+            profiles: ExportSection::new(profiles),
+            objects,
+            warnings: self.warnings,
+            is_replaced,
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! Orders stored objects by name, so that it does not matter how an export is split across files.
+
+use super::{DecodedObject, Landscape};
+
+impl Landscape<'_> {
+    /// Sorts the stored objects of each kind among themselves. Manifests keep their positions.
+    pub(super) fn sort_stored_objects(&mut self) {
+        fn key<'t>(item: &DecodedObject<'t>) -> (&'t str, &'t str) {
+            (item.object.namespace(), *item.object.meta.name)
+        }
+        for indexes in self.by_kind.values() {
+            let mut slots = indexes.clone();
+            slots.retain(|index| self.items[*index].source.is_stored());
+            // `sources[n]` is the slot whose object belongs in slot `n`.
+            let mut sources: Vec<usize> = (0..slots.len()).collect();
+            sources.sort_by_key(|slot| key(&self.items[slots[*slot]]));
+            for start in 0..slots.len() {
+                let mut slot = start;
+                while sources[slot] != start {
+                    let source = std::mem::replace(&mut sources[slot], slot);
+                    self.items.swap(slots[slot], slots[source]);
+                    slot = source;
+                }
+                sources[slot] = slot;
+            }
+        }
+    }
+}
