@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
+use crate::analysis::landscape::forms::{ShootForm, select_shoot_form};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
@@ -44,6 +45,13 @@ impl<'t> Manifests<'t> {
             context: Landscape::with_preview(context, preview),
             preview,
         }
+    }
+
+    /// Chooses the form that stands for a Shoot which is stored and has a manifest.
+    #[must_use]
+    pub(crate) fn with_shoot_form(mut self, form: ShootForm) -> Self {
+        select_shoot_form(form, &mut self.input, &mut self.context);
+        self
     }
 
     /// Indexes the objects for reference lookups.
@@ -118,6 +126,12 @@ impl<'a> Snapshot<'a> {
     /// All objects: the input, then the context.
     pub fn objects(&self) -> &[&'a DecodedObject<'a>] {
         &self.objects
+    }
+
+    /// The second form of each object that is stored and has a manifest.
+    pub(crate) fn other_forms(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'a> {
+        let (input, context) = (self.input, self.context);
+        input.other_forms().iter().chain(context.other_forms())
     }
 
     /// The profiles by name. Lookups return positions in [`Self::objects`].

@@ -115,6 +115,11 @@ impl Io<'_> {
         self.width.unwrap_or(100).max(MIN_WIDTH)
     }
 
+    /// Whether none of `paths` names a file or a glob.
+    pub(super) fn are_directories(&self, paths: &[PathBuf]) -> bool {
+        paths.iter().all(|path| self.cwd.join(path).is_dir())
+    }
+
     /// Renders a document for stdout.
     pub(super) fn render(
         &self,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{Landscape, parse_files};
 use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
@@ -29,6 +30,14 @@ pub(super) enum AnalysisCommand {
 }
 
 impl AnalysisCommand {
+    /// `resolve` and `report` validate manifests. The others ask what is running.
+    fn shoot_form(self) -> ShootForm {
+        match self {
+            Self::Report | Self::Resolve => ShootForm::Manifest,
+            _ => ShootForm::Stored,
+        }
+    }
+
     /// Whether an uncertainty sets the exit code to 2. Otherwise it is only a warning. A command
     /// that is left with nothing to show or edit fails regardless.
     fn fails_on(self, uncertainty: &Uncertainty<'_>) -> bool {
@@ -179,7 +188,8 @@ pub(super) fn with_selected_snapshot(
         parse_files(sources, &loaded.primary),
         parse_files(sources, &loaded.context),
     );
-    let mut manifests = Manifests::with_preview(&input, &context, preview);
+    let mut manifests =
+        Manifests::with_preview(&input, &context, preview).with_shoot_form(command.shoot_form());
     let has_selection = narrow(&mut manifests);
     let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
     let mut problems = ProblemReporter {

@@ -109,6 +109,8 @@ impl<'t> Landscape<'t> {
         if sources.deployment().stored_files.is_empty() {
             return Vec::new();
         }
+        // The revisions decide which objects have a manifest.
+        self.list_other_forms();
         let key = |item: &DecodedObject<'_>| (item.object.kind.as_str(), item.object.qualified());
         let manifests = self
             .items

@@ -7,6 +7,7 @@ pub mod duplicate_keys;
 pub mod duplicates;
 pub(crate) mod export;
 mod foreign_documents;
+pub(crate) mod forms;
 pub mod kustomize;
 mod offsets;
 pub mod pairing;
@@ -175,6 +176,8 @@ pub struct Landscape<'t> {
     pub items: Vec<DecodedObject<'t>>,
     /// The objects that are redefined later in the same file, in input order.
     superseded: Vec<DecodedObject<'t>>,
+    /// The second form of each object that is stored and has a manifest; see [`forms`].
+    other_forms: Vec<DecodedObject<'t>>,
     /// The other documents, in the same order.
     pub others: Vec<OtherDocument<'t>>,
     /// Bare sequences of objects that are not wrapped in a `List`.
@@ -454,6 +457,7 @@ impl<'t> Landscape<'t> {
             }
             landscape.items.append(&mut part.items);
             landscape.superseded.append(&mut part.superseded);
+            landscape.other_forms.append(&mut part.other_forms);
             landscape.others.append(&mut part.others);
             landscape.lists.append(&mut part.lists);
             landscape.patches.append(&mut part.patches);
@@ -532,6 +536,12 @@ impl<'t> Landscape<'t> {
             match unit {
                 DocumentContent::Object(object)
                     if file.source.is_superseded(|| object.owned_key()) => {}
+                DocumentContent::Object(object)
+                    if file.source.has_manifest(|| object.owned_key()) =>
+                {
+                    self.other_forms
+                        .push(decode_object(file, document, object, None, preview));
+                }
                 DocumentContent::Object(object) => {
                     let listed = file.patch_of.clone().map(PatchEvidence::Listed);
                     let patch = listed.or_else(|| {

@@ -7,7 +7,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
 use crate::analysis::uses::in_use;
-use crate::analysis::uses::keys::{profile_keys, shoot_keys};
+use crate::analysis::uses::keys::{ShootKey, pending_keys, profile_keys, shoot_keys};
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::uses::version_prefixes::{ResolvedPrefixes, is_prefix};
 use crate::analysis::uses::{
@@ -104,7 +104,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     fn resolving_prefixes(snapshot: &'s Snapshot<'a>, now: Time) -> Self {
         let mut collector = Self::new(snapshot, Some(now));
         let mut by_profile: BTreeMap<usize, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
-        for &item in snapshot.objects() {
+        let objects = snapshot.objects().iter().copied();
+        for item in objects.chain(snapshot.other_forms()) {
             if item.object.kind == ObjectKind::Shoot
                 && snapshot.require_unambiguous(item).is_ok()
                 && let Some(position) = snapshot.index().referred_by(item)
@@ -207,54 +208,101 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     fn add_shoots(&mut self) {
+        let forms = self.snapshot.other_forms();
+        let mut forms: HashMap<_, _> = forms.map(|form| (form.key(), form)).collect();
         for &item in self.snapshot.objects() {
-            let Some(shoot) = item.shoot() else {
-                continue;
-            };
-            self.shoot_count += 1;
-            let Some(reference) = shoot.profile() else {
-                continue;
-            };
-            let kind = if reference.kind.is_empty() {
-                "CloudProfile"
-            } else {
-                *reference.kind
-            };
-            for index in self.resolve_reference(item, kind, *reference.name) {
-                self.add_shoot(item, &shoot, index);
+            match forms.remove(&item.key()) {
+                None => self.add_shoot(item),
+                Some(other) if other.is_stored_state(self.snapshot.sources) => {
+                    self.add_shoot(other);
+                    self.add_manifest(item, other);
+                }
+                Some(other) => {
+                    self.add_shoot(item);
+                    self.add_manifest(other, item);
+                }
             }
         }
     }
 
-    fn add_shoot(&mut self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>, index: usize) {
-        let parents = self.parents.get(&index).cloned().unwrap_or_default();
-        let own = &mut self.profiles[index];
-        own.shoots.push(ProfileShoot {
-            item,
-            through: None,
-        });
-        let child = own.item;
-        for parent in &parents {
+    fn add_shoot(&mut self, item: &'a DecodedObject<'a>) {
+        let Some(shoot) = item.shoot() else {
+            return;
+        };
+        self.shoot_count += 1;
+        let Some(reference) = shoot.profile() else {
+            return;
+        };
+        let kind = if reference.kind.is_empty() {
+            "CloudProfile"
+        } else {
+            *reference.kind
+        };
+        for index in self.resolve_reference(item, kind, *reference.name) {
+            self.count_shoot(item, index);
+            self.mark_partial_versions(item, &shoot, &self.with_parents(index));
+            self.record_keys(item, shoot_keys(item, &shoot), index);
+        }
+    }
+
+    /// Adds what a Shoot will use once its manifest is applied. The Shoot still counts once.
+    fn add_manifest(&mut self, manifest: &'a DecodedObject<'a>, stored: &'a DecodedObject<'a>) {
+        let (Some(applied), Some(running)) = (manifest.shoot(), stored.shoot()) else {
+            return;
+        };
+        let (current, used) = (
+            self.find_nearest_profiles(stored),
+            shoot_keys(stored, &running),
+        );
+        for index in self.find_nearest_profiles(manifest) {
+            self.count_shoot(stored, index);
+            // A Shoot that moves to another child of its profile still uses the same parent.
+            let is_related = |own: &usize| {
+                let family = self.with_parents(*own);
+                let mut others = self.with_parents(index).into_iter();
+                others.any(|other| family.contains(&other))
+            };
+            let keys = match current.iter().any(is_related) {
+                true => pending_keys(manifest, stored),
+                false => shoot_keys(manifest, &applied),
+            };
+            let (shared, own) = keys
+                .into_iter()
+                .partition(|(key, ..)| used.iter().any(|(other, ..)| other == key));
+            self.record_keys(stored, shared, index);
+            self.record_keys(manifest, own, index);
+        }
+    }
+
+    /// The index of a profile, followed by those of its parents.
+    fn with_parents(&self, index: usize) -> Vec<usize> {
+        let parents = self.parents.get(&index).into_iter().flatten();
+        std::iter::once(index).chain(parents.copied()).collect()
+    }
+
+    fn count_shoot(&mut self, item: &'a DecodedObject<'a>, index: usize) {
+        let child = self.profiles[index].item;
+        for user in self.with_parents(index) {
             // Ambiguous children can share a parent; count the Shoot only once there.
             let is_new = |last: &ProfileShoot<'a>| !last.item.is_same_object(item);
-            let parent = &mut self.profiles[*parent];
-            if parent.shoots.last().is_none_or(is_new) {
-                parent.shoots.push(ProfileShoot {
+            let shoots = &mut self.profiles[user].shoots;
+            if shoots.last().is_none_or(is_new) {
+                shoots.push(ProfileShoot {
                     item,
-                    through: Some(child),
+                    through: (user != index).then_some(child),
                 });
             }
         }
-        let profiles: Vec<usize> = std::iter::once(index)
-            .chain(parents.iter().copied())
-            .collect();
-        self.mark_partial_versions(item, shoot, &profiles);
-        for (key, pool, position) in shoot_keys(item, shoot) {
+    }
+
+    fn record_keys(&mut self, item: &'a DecodedObject<'a>, keys: Vec<ShootKey<'a>>, index: usize) {
+        let profiles = self.with_parents(index);
+        for (key, pool, position) in keys {
             let resolved = self.resolve_prefix(item, key, position, &profiles);
             let (key, written) =
                 resolved.map_or((key, None), |resolved| (resolved, Some(key.name)));
             let in_own = self.profiles[index].lists(key);
-            let mut in_parents = parents.clone();
+            let mut in_parents = profiles[1..].to_vec();
             in_parents.retain(|parent| self.profiles[*parent].lists(key));
             let user = |through_child| EntryUser {
                 item,

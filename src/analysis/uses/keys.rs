@@ -1,6 +1,7 @@
 //! Extracts entry keys from profiles and Shoots.
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::version_prefixes::is_prefix;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
@@ -48,12 +49,12 @@ pub(super) fn profile_keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item
         .chain(volume_types)
 }
 
+/// An entry that a Shoot uses, with the name and index of the pool.
+pub(super) type ShootKey<'a> = (EntryKey<'a>, Option<&'a str>, Option<usize>);
+
 /// The entries that a Shoot uses, each with the pool's name and index. Skips unreadable and
 /// templated values.
-pub(super) fn shoot_keys<'a>(
-    item: &DecodedObject<'_>,
-    shoot: &Shoot<'a>,
-) -> Vec<(EntryKey<'a>, Option<&'a str>, Option<usize>)> {
+pub(super) fn shoot_keys<'a>(item: &DecodedObject<'_>, shoot: &Shoot<'a>) -> Vec<ShootKey<'a>> {
     let control_plane = EntryKey::named(EntryKind::KubernetesVersion, *shoot.kubernetes_version);
     let mut keys = vec![(control_plane, None, None)];
     for (position, worker) in shoot.workers.iter().enumerate() {
@@ -63,6 +64,36 @@ pub(super) fn shoot_keys<'a>(
         |kind, pool| item.unread.is_empty() || !item.unread.hides(&reference_path(kind, pool));
     keys.retain(|(key, _, position)| !key.name.is_empty() && is_read(key.what, *position));
     keys
+}
+
+/// The entries that a manifest names and its stored Shoot does not use in the same pool. A prefix of
+/// the stored version names that version.
+pub(super) fn pending_keys<'a>(
+    manifest: &DecodedObject<'a>,
+    stored: &DecodedObject<'a>,
+) -> Vec<ShootKey<'a>> {
+    let list = |item: &DecodedObject<'a>| {
+        let keys = item.shoot().map(|shoot| shoot_keys(item, &shoot));
+        keys.unwrap_or_default()
+    };
+    let (mut keys, running) = (list(manifest), list(stored));
+    keys.retain(|(key, pool, _)| {
+        !running.iter().any(|(used, used_by, _)| {
+            let rest = used.name.strip_prefix(key.name);
+            (used.what, used.image, used_by) == (key.what, key.image, pool)
+                && rest
+                    .is_some_and(|rest| rest.is_empty() || is_prefix(*key) && rest.starts_with('.'))
+        })
+    });
+    keys
+}
+
+/// Whether a manifest names a version, image or type that its stored Shoot does not use yet.
+pub(crate) fn has_pending_entries<'a>(
+    manifest: &DecodedObject<'a>,
+    stored: &DecodedObject<'a>,
+) -> bool {
+    !pending_keys(manifest, stored).is_empty()
 }
 
 /// The Shoot field that references an entry. `pool` is the worker pool's index.

@@ -17,6 +17,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 
 pub use collect::{collect, collect_in_full};
+pub(crate) use keys::has_pending_entries;
 pub use queries::EntryUsers;
 
 /// The known users of all profiles.

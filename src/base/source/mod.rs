@@ -139,6 +139,8 @@ pub struct Source {
     stored: Option<Arc<StoredText>>,
     /// The objects in this file for which another file stands in, so that each counts once.
     superseded: Option<Arc<HashSet<OwnedObjectKey>>>,
+    /// The objects in this export that also have a manifest.
+    with_manifest: Option<Arc<HashSet<OwnedObjectKey>>>,
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
@@ -283,6 +285,13 @@ impl Source {
             .is_some_and(|keys| keys.contains(&key()))
     }
 
+    /// Whether an object of this export also has a manifest.
+    pub(crate) fn has_manifest(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
+        self.with_manifest
+            .as_ref()
+            .is_some_and(|keys| keys.contains(&key()))
+    }
+
     /// Records the encoding of the file.
     pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self {
         Self { encoding, ..self }
@@ -327,6 +336,7 @@ impl Source {
             release: self.release,
             stored: self.stored.clone(),
             superseded: self.superseded.clone(),
+            with_manifest: self.with_manifest.clone(),
             ..Self::default()
         }
     }
@@ -615,6 +625,13 @@ impl Sources {
     pub(crate) fn supersede(&mut self, id: FileId, keys: HashSet<OwnedObjectKey>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             Arc::make_mut(source).superseded = Some(Arc::new(keys));
+        }
+    }
+
+    /// Records the objects of an export that also have a manifest.
+    pub(crate) fn link_manifests(&mut self, export: FileId, keys: HashSet<OwnedObjectKey>) {
+        if let Some(source) = self.files.get_mut(export.0 as usize) {
+            Arc::make_mut(source).with_manifest = (!keys.is_empty()).then(|| Arc::new(keys));
         }
     }
 

@@ -16,6 +16,7 @@ mod object;
 mod passes;
 mod request;
 mod simulation;
+mod snapshot;
 mod store;
 mod update;
 
@@ -24,5 +25,6 @@ pub use object::ApplyRequest;
 pub(crate) use object::MaterializedObjects;
 pub use passes::AppliedObject;
 pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
+pub(crate) use snapshot::StoredForms;
 pub use store::{ApplyResponse, ApplyStatus, Store};
 pub use update::{lint_applied, rejections_caused_by};

@@ -56,6 +56,7 @@ pub(crate) struct Simulation<'a> {
     /// Removed versions that Shoots may be running although their manifests name none.
     pub possible_users: Vec<Finding>,
     before: Store<'a>,
+    after: Store<'a>,
 }
 
 impl<'a> Simulation<'a> {
@@ -84,6 +85,16 @@ impl<'a> Simulation<'a> {
                 .content
         };
         MaterializedObjects(requests.iter().map(merge).collect())
+    }
+
+    /// Like [`Self::merged`], with the defaults of an update, whether or not it is admitted.
+    pub(super) fn defaulted(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+        let merge = |request: &ApplyRequest<'a>| {
+            merge_request(*request, self.before.get(request.id), self.before.mode).0
+        };
+        let merged: Vec<_> = requests.iter().map(merge).collect();
+        let objects = self.after.with_defaults(&merged, true);
+        MaterializedObjects(objects.iter().map(StoredObject::content).collect())
     }
 }
 
@@ -153,6 +164,7 @@ pub(crate) fn simulate_changes<'a>(
         findings,
         possible_users,
         before,
+        after,
     }
 }
 

@@ -10,7 +10,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::object_name;
-use crate::check::apply::simulation::{ObjectChange, simulate_changes};
+use crate::check::apply::simulation::{ObjectChange, Simulation, simulate_changes};
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::check::rules::size::client_side_apply;
@@ -44,7 +44,7 @@ fn lint_through_store(
             || !request.old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
     let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
         if needs_store {
-            replace_rejections(update, sources, settings, findings);
+            replace_rejections(simulate_update(update, sources, settings), findings);
         }
     };
     request.run_with(progress, &revise)
@@ -82,21 +82,23 @@ pub fn rejections_caused_by(
     }
 }
 
-fn replace_rejections(
-    update: &LintedUpdate<'_>,
-    sources: &Sources,
-    settings: &Settings,
-    findings: &mut Vec<Finding>,
-) {
+pub(super) fn simulate_update<'a>(
+    update: &LintedUpdate<'a>,
+    sources: &'a Sources,
+    settings: &'a Settings,
+) -> Simulation<'a> {
     let mut store = Store::new(sources, settings);
     store.operation_if_absent = Operation::Update;
     let is_incomplete = update.input.hides_objects || update.context.hides_objects;
-    let mut simulation = simulate_changes(
+    simulate_changes(
         store,
         &object_changes(update),
         update.exports,
         is_incomplete,
-    );
+    )
+}
+
+pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Finding>) {
     let is_from_store = |finding: &Finding| {
         is_rejection(finding)
             || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, RuleCheck::Apply))

@@ -81,15 +81,18 @@ static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
 const BATCH_SIZE: usize = 64;
 
 /// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
+/// `revise` may change the findings before they are filtered and counted.
 pub(crate) fn lint_snapshot<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
+    revise: impl FnOnce(&mut Vec<Finding>),
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
     let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, progress);
+    revise(&mut checked.findings);
     let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
     summarize_findings(checked, snapshot, stored, pairs, settings)

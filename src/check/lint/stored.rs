@@ -24,6 +24,10 @@ fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Setting
     };
     let mut sources = sources.clone();
     sources.deployment_mut().objects_exist = true;
+    // A stored Shoot is checked even if it has a manifest.
+    for export in &shoots {
+        sources.link_manifests(export.file, HashSet::new());
+    }
     let mut findings = lint_with_context(&sources, &shoots, &others, &[], &settings).findings;
     findings.retain(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str());
     for finding in &mut findings {

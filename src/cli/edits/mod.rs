@@ -1,6 +1,8 @@
-//! Collects edits in memory, then prints them for `--diff` or writes them for `--write`.
+//! Collects edits in memory and checks them, then prints them for `--diff` or writes them for
+//! `--write`.
 
 mod resolution;
+mod review;
 
 use std::collections::BTreeMap;
 use std::io;
@@ -80,12 +82,17 @@ enum WarningLine {
 /// The planned edits of a command in one landscape. Each edit builds on the previous ones.
 pub(super) struct PendingEdits {
     pub sources: Sources,
+    /// The files once the user has filled in the blank image references, if there are any. The
+    /// references of the copied version stand in for those.
+    pub completed: Option<Sources>,
     descriptions: BTreeMap<FileId, Vec<String>>,
     /// The output without `--write` and `--diff`.
     pub reports: Vec<String>,
     /// The messages to print with `--write` and `--diff`, even under `--quiet`.
     warnings: Vec<WarningLine>,
-    /// Whether an edit failed verification, so that none may be written.
+    /// Advice on the errors and risks that the review will find.
+    hints: Vec<String>,
+    /// Whether an edit is unsafe or impossible, so that none may be written.
     pub is_blocked: bool,
 }
 
@@ -93,9 +100,11 @@ impl PendingEdits {
     pub(crate) fn new(original: &Sources) -> Self {
         Self {
             sources: original.clone(),
+            completed: None,
             descriptions: BTreeMap::new(),
             reports: Vec::new(),
             warnings: Vec::new(),
+            hints: Vec::new(),
             is_blocked: false,
         }
     }
@@ -119,12 +128,9 @@ impl PendingEdits {
         self.warnings.push(WarningLine::Detail(detail.to_owned()));
     }
 
-    /// Blocks all edits because one of them introduces `errors` in `object`.
-    pub(crate) fn reject(&mut self, object: &str, errors: &[String]) {
-        if !errors.is_empty() {
-            self.is_blocked = true;
-            self.warn(format!("the edit to {object} fails validation:"));
-            errors.iter().for_each(|error| self.add_detail(error));
+    pub(crate) fn add_hint(&mut self, hint: &str) {
+        if !self.hints.iter().any(|known| known == hint) {
+            self.hints.push(hint.to_owned());
         }
     }
 
@@ -172,28 +178,60 @@ impl EditInputArgs {
     }
 }
 
+/// The format of a command's output without `--write` and `--diff`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ReportFormat {
+    Text,
+    Markdown,
+    /// JSON, CSV or a manifest, which leaves the review to stderr.
+    Data,
+}
+
 /// A command that edits manifests.
-#[derive(Clone, Copy)]
 pub(super) struct EditCommand {
     pub mode: EditArgs,
     pub display: DisplayArgs,
+    pub format: ReportFormat,
     /// Whether landscapes with separate sources are all edited.
     pub edit_all: bool,
+    /// Whether to write an edit that is rejected or breaks maintenance.
+    pub force: bool,
+    /// Whether the edit is expected to outgrow client-side apply, so that this is only reported.
+    pub may_need_server_side: bool,
+    /// What the edit does, as the reason for accepting its risks.
+    pub purpose: String,
 }
 
 impl EditCommand {
-    /// Calls `plan` for each landscape, then prints the reports, prints the diff, or writes the files.
+    /// Whether the command prints its reports instead of the edit.
+    fn is_preview(&self) -> bool {
+        !self.mode.write && !self.mode.diff
+    }
+
+    /// Calls `plan` for each landscape and reviews its edits, then prints the reports, prints the
+    /// diff, or writes the files.
     pub(crate) fn run(
-        self,
+        &self,
         request: &InputRequest<'_>,
         io: &mut Io<'_>,
         mut plan: impl FnMut(&LoadedInputs<'_>, &mut PendingEdits, &mut Io<'_>) -> CliResult,
     ) -> CliResult {
-        if !self.mode.write && !self.mode.diff {
+        let mut plan = |loaded: &LoadedInputs<'_>, edits: &mut PendingEdits, io: &mut Io<'_>| {
+            let planned = plan(loaded, edits, io)?;
+            // A report contains the warnings of its plan.
+            if self.is_preview() {
+                edits.warnings.clear();
+            }
+            let reviewed = self.review(loaded, edits, io);
+            CliResult::Ok(std::cmp::max_by_key(planned, reviewed, |exit| exit.code()))
+        };
+        if self.is_preview() {
             return runner::run(request, io, |loaded, io| {
                 let mut edits = PendingEdits::new(&loaded.sources);
                 let exit = plan(loaded, &mut edits, io)?;
                 io.stdout.write_all(edits.reports.join("\n").as_bytes())?;
+                io.stdout.flush()?;
+                print_warnings(&[(loaded, edits)], &[], io);
                 Ok(exit)
             });
         }
@@ -220,7 +258,7 @@ impl EditCommand {
     }
 
     /// Prints the diff or writes the files. Returns `false` if the source files cannot be edited.
-    fn finish(self, plans: &[LandscapeEdits<'_>], io: &mut Io<'_>) -> CliResult<bool> {
+    fn finish(&self, plans: &[LandscapeEdits<'_>], io: &mut Io<'_>) -> CliResult<bool> {
         if self.mode.write && plans.iter().any(|(_, edits)| edits.is_blocked) {
             print_warnings(plans, &[], io);
             io.complain("no files were changed");

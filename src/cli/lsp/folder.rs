@@ -14,7 +14,7 @@ use crate::cli::inputs::{self, absolute_name};
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
 use crate::cli::paths::normalize_path;
-use crate::cli::runner::{InputRequest, LoadedInputs, Loader, StoredRole};
+use crate::cli::runner::{InputRequest, LoadedInputs, Loader};
 use crate::cli::settings::LoadedConfig;
 use crate::cli::{Io, settings};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
@@ -77,7 +77,7 @@ impl LoadedFolder {
         without_config.file.config = None;
         let paths: &[PathBuf] = if searched { &[".".into()] } else { &[] };
         let request = |options| InputRequest {
-            stored: StoredRole::Apply,
+            validates_files: true,
             ..InputRequest::new(options, paths).with_rules(&environment.args.settings)
         };
         let mut faulty = false;

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::path::PathBuf;
 
-use super::stored::load_stored_objects;
+use super::stored::{NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
@@ -11,7 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::cli::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::cli::landscapes::{LandscapeManifests, select_landscapes};
-use crate::cli::paths::matches_patterns;
+use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::FileTree;
@@ -105,8 +105,8 @@ impl<'a> Loader<'a> {
             [only] => Some(only.name.as_str()),
             _ => self.request.options.landscapes.landscape.as_deref(),
         });
-        let role = (self.request.stored, false);
-        let stored = load_stored_objects(&self.reader, std::slice::from_mut(&mut loaded), role, io);
+        let (folder, named) = (std::slice::from_mut(&mut loaded), NamedPaths::Everything);
+        let stored = load_stored_objects(&self.reader, folder, &self.request, named, io);
         for result in [stored, loaded.configure(&self.request, io)] {
             result.unwrap_or_else(|error| error.report(io));
         }
@@ -180,14 +180,8 @@ impl<'a> Loader<'a> {
             memory::ensure_available(sizes.sum(), request.memory_factor)
                 .map_err(CliError::operation)?;
         }
-        let names_files =
-            !self.paths.is_empty() && self.paths.iter().all(|path| !io.cwd.join(path).is_dir());
-        load_stored_objects(
-            &self.reader,
-            &mut landscapes,
-            (request.stored, names_files),
-            io,
-        )?;
+        let named = self.classify_paths(io);
+        load_stored_objects(&self.reader, &mut landscapes, request, named, io)?;
         // A profile name only has to exist in one of the landscapes.
         let mut error = None;
         landscapes.retain_mut(|loaded| {
@@ -207,6 +201,22 @@ impl<'a> Loader<'a> {
             loaded.configure(request, io)?;
         }
         Ok(landscapes)
+    }
+
+    fn classify_paths(&self, io: &Io<'_>) -> NamedPaths {
+        let paths = || self.paths.iter().map(|path| io.cwd.join(path));
+        let cwd = normalize_path(&io.cwd);
+        let names_export = self.paths.len() < self.request.paths.len();
+        if self.paths.is_empty()
+            || names_export
+            || paths().any(|path| cwd.starts_with(normalize_path(&path)))
+        {
+            NamedPaths::Everything
+        } else if paths().any(|path| path.is_dir()) {
+            NamedPaths::Directories
+        } else {
+            NamedPaths::Files
+        }
     }
 
     /// Renders the landscapes that the request refers to, if any.
@@ -290,6 +300,7 @@ impl<'a> Loader<'a> {
             selection: ProfileSelection::default(),
             failures,
             coverage: None,
+            is_limited: false,
             settings: Settings::at(Time::MIN),
         }
     }

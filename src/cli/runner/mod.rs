@@ -24,7 +24,17 @@ use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, 
 
 pub(super) use loader::{Loader, RevisionManifests};
 pub(super) use sections::{for_each_landscape, require_one_landscape};
-pub(super) use stored::StoredRole;
+
+/// What a command operates on. The stored objects of other kinds are only context.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum CommandSubject {
+    /// The files, and no stored object.
+    Manifests,
+    /// Includes the stored profiles if the files have none, or if `--profile` names one.
+    Profiles,
+    /// Includes the stored Shoots, unless the paths name particular Shoots.
+    Shoots,
+}
 
 /// The files and settings that a command needs.
 #[derive(Clone, Copy)]
@@ -39,10 +49,15 @@ pub(super) struct InputRequest<'a> {
     pub with: &'a [PathBuf],
     pub old: &'a [PathBuf],
     pub apply: ApplyModeArgs,
-    /// What the command does with stored objects.
-    pub stored: StoredRole,
+    pub subject: CommandSubject,
+    /// Whether stored Shoots affect the result.
+    pub needs_shoots: bool,
+    /// Whether every input file is validated as a manifest, even if kubectl wrote it.
+    pub validates_files: bool,
     /// Whether to print how many Shoots were read, and from where.
     pub reports_coverage: bool,
+    /// Whether to print that line even if there is no export.
+    pub notes_missing_export: bool,
     /// Set by an explicit `--operation update`.
     pub objects_exist: bool,
     pub target_kubernetes: Option<u64>,
@@ -68,8 +83,11 @@ impl<'a> InputRequest<'a> {
             with: &[],
             old: &[],
             apply: ApplyModeArgs::default(),
-            stored: StoredRole::Edit,
+            subject: CommandSubject::Manifests,
+            needs_shoots: true,
+            validates_files: false,
             reports_coverage: false,
+            notes_missing_export: false,
             objects_exist: false,
             target_kubernetes: None,
             gates: None,
@@ -115,6 +133,8 @@ pub(super) struct LoadedInputs<'a> {
     pub failures: Vec<UnreadablePath>,
     /// The number of Shoots and their origin, if there are exports.
     coverage: Option<Coverage>,
+    /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
+    pub is_limited: bool,
     pub settings: Settings,
 }
 
@@ -170,21 +190,23 @@ impl LoadedInputs<'_> {
     }
 
     fn report_coverage(&self, request: &InputRequest<'_>, io: &mut Io<'_>) {
-        // Without exports, the line is for readers who cannot tell which Shoots were found.
-        let is_searched = request.paths.iter().all(|path| io.cwd.join(path).is_dir());
-        let describes_fleet = match request.stored {
-            StoredRole::Usage | StoredRole::Forecast => request.per_landscape && is_searched,
-            StoredRole::Report => is_searched,
-            StoredRole::Edit => request.per_landscape,
-            StoredRole::Apply | StoredRole::Shoots | StoredRole::Profiles => false,
+        let in_manifests = || {
+            let count = request.notes_missing_export.then(|| self.count_shoots())?;
+            Some(Coverage::new(&self.sources, count))
         };
-        let in_manifests =
-            || describes_fleet.then(|| Coverage::new(&self.sources, self.count_shoots()));
         let Some(coverage) = self.coverage.clone().or_else(in_manifests) else {
             return;
         };
         let landscape = self.landscape().map(|name| format!("[{name}] "));
-        io.complain(&format!("{}read {coverage}", landscape.unwrap_or_default()));
+        let omits_shoots = self.is_limited
+            && coverage.shoots > coverage.shoots_in_manifests
+            && (request.validates_files || request.subject == CommandSubject::Shoots);
+        let scope = match omits_shoots {
+            true => "; the result is limited to the named paths",
+            false => "",
+        };
+        let landscape = landscape.unwrap_or_default();
+        io.complain(&format!("{landscape}read {coverage}{scope}"));
     }
 
     fn count_shoots(&self) -> usize {

@@ -109,7 +109,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .is_some_and(|current| self.matcher.current(current, now) == Classification::Expired);
         let cause = match absence {
             Some(absence) => Some(UpdateCause::Missing(absence)),
-            None if expired => Some(UpdateCause::Expired),
+            None if expired || self.forces_updates => Some(UpdateCause::Expired),
             None if cluster.auto_update.images => Some(UpdateCause::Automatic),
             None => None,
         };

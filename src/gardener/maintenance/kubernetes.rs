@@ -36,6 +36,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             Some(current) if current.classification_at(now) == Classification::Expired => {
                 UpdateCause::Expired
             }
+            Some(_) if self.forces_updates => UpdateCause::Expired,
             Some(_) if auto_update => UpdateCause::Automatic,
             Some(_) => {
                 return KubernetesStep {

@@ -10,6 +10,7 @@ mod image;
 mod kubernetes;
 mod plan_cache;
 mod sweep;
+mod target_removal;
 mod timeline;
 mod upgrade_paths;
 
@@ -28,6 +29,7 @@ pub use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
 pub use image::{CandidateExclusion, ImageFilter, ImageStep, ImagesFault, InPlaceFault};
 pub use kubernetes::KubernetesStep;
 pub use plan_cache::PlanCache;
+pub(crate) use target_removal::TargetRemoval;
 pub use timeline::{SimulatedWindow, just_after};
 pub use upgrade_paths::UpgradePath;
 
@@ -225,6 +227,8 @@ pub struct Maintenance<'m, 'a, 't> {
     constraints: Vec<KubeletConstraint>,
     /// Maps each machine type name to the index of its first occurrence.
     machines: BTreeMap<&'t str, usize>,
+    /// Whether the versions in use count as expired.
+    forces_updates: bool,
 }
 
 /// The kubelet version constraint of an image version.
@@ -379,6 +383,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             kubernetes_by_number,
             constraints,
             machines,
+            forces_updates: false,
         }
     }
 

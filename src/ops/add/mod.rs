@@ -141,6 +141,8 @@ pub(crate) struct RelatedChanges {
     pub expiration: Option<Time>,
     /// Whether deprecating the previous version would resolve all new errors.
     pub deprecation_helps: bool,
+    /// The edited file, with the copied references in place of the blank ones.
+    pub completed_text: String,
 }
 
 #[derive(Debug)]
@@ -248,6 +250,7 @@ pub(crate) fn add_version<T>(
             .collect(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),
+        completed_text: copier.edit_text(&known_references).ok_or_else(uneditable)?,
     };
     let span = version.version.span;
     Ok(

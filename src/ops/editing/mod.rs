@@ -1,11 +1,13 @@
 //! Shared by the editing commands: selects the profiles to edit, and validates an edit.
 
 mod entries;
+mod review;
 mod selection;
 
 use std::collections::BTreeMap;
 
 pub(super) use entries::{EntryLocation, expiration_date, find_node, find_version, locate_entry};
+pub(crate) use review::{EditObstacle, ReviewRequest, find_broken_maintenance, find_rejections};
 pub use selection::EditInputs;
 pub(super) use selection::require_editable;
 pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
@@ -68,7 +70,7 @@ impl EditedFiles {
         errors.iter().map(describe).collect()
     }
 
-    /// Assesses the edit of `inputs`. Without a `policy`, the default one applies.
+    /// Compares `inputs` with the edit, for the plan of one profile. Without a `policy`, the default one applies.
     pub(crate) fn assess<T>(
         &self,
         inputs: &[InputFile],

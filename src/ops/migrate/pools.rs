@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::documents::MigrationInputs;
 use crate::analysis::Manifests;
+use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::messages::{self, artifacts};
 use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
@@ -189,7 +190,8 @@ fn resolve_shoots<'f>(
     settings: &Settings,
     mut visit: impl FnMut(&DecodedObject<'_>, usize, ResolvedPools),
 ) {
-    let manifests = Manifests::with_preview(files, [], Preview::default());
+    let manifests =
+        Manifests::with_preview(files, [], Preview::default()).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (landscape, referred) = (snapshot.input, snapshot.referred());
     let matchers = referred.matchers(Preview::default());

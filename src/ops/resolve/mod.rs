@@ -59,6 +59,8 @@ pub struct ResolvedShoot<'v> {
     /// The admission errors.
     pub refusals: Vec<ShootRejection>,
     pub(crate) region: &'v str,
+    /// The values that the stored Shoot supplies in place of a default.
+    retained: Vec<DefaultedField<'v>>,
     /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
     /// One entry per pool.

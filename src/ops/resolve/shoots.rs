@@ -1,8 +1,7 @@
 //! Resolves each Shoot against its profile.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::landscape::pairing::StoredObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
@@ -16,7 +15,8 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
-use crate::check::lint::{LintRequest, lint_snapshot};
+use crate::check::apply::StoredForms;
+use crate::check::lint::LintRequest;
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
 use crate::ops::maintain::DocumentLocation;
 use crate::ops::resolve::{
@@ -93,19 +93,17 @@ pub fn resolve_snapshot<T>(
     // Each profile is prepared once, however many Shoots it has.
     let matchers = referred.matchers(settings.preview);
     let prepared = PreparedProfile::all(&matchers, settings.now);
-    let mut rejections = match landscape.shoots().next() {
-        None => BTreeMap::new(),
-        Some(_) => group_rejections(
-            &lint_snapshot(
-                snapshot,
-                Landscape::empty(),
-                &StoredObjects::default(),
-                settings,
-                &mut |_, _| {},
-            )
-            .findings,
-        ),
-    };
+    let stored = StoredForms::new(snapshot, settings);
+    let has_shoots = landscape.shoots().next().is_some();
+    let applied = has_shoots.then(|| stored.apply(snapshot, settings, &mut |_, _| {}));
+    let (mut rejections, updates) = applied
+        .map(|applied| (group_rejections(&applied.outcome.findings), applied.shoots))
+        .unwrap_or_default();
+    let updates = updates.landscape();
+    let updates: HashMap<_, _> = updates
+        .shoots()
+        .map(|(item, shoot)| (owned_id(item), shoot))
+        .collect();
     let unclear: Vec<source::Place> = [landscape, snapshot.context]
         .into_iter()
         .flat_map(Landscape::unclear)
@@ -117,7 +115,12 @@ pub fn resolve_snapshot<T>(
         match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
             Ok(profile) => {
                 let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
-                let mut resolved = resolve_shoot(item, &shoot, profile, errors, sources, settings);
+                let request = ResolveRequest {
+                    item,
+                    shoot: &shoot,
+                    update: updates.get(&owned_id(item)),
+                };
+                let mut resolved = resolve_shoot(request, profile, errors, sources, settings);
                 let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
                 let mut objects = profiles.chain([item]);
                 if objects.any(|item| unclear.contains(&item.name_at())) {
@@ -164,28 +167,53 @@ pub(crate) fn resolve_single_shoot<'v, T>(
         by_object.remove(&owned_id(item))
     });
     let errors = errors.unwrap_or_default();
+    let request = ResolveRequest {
+        item,
+        shoot: &shoot,
+        update: None,
+    };
     Some(consume(&resolve_shoot(
-        item, &shoot, &profile, errors, sources, settings,
+        request, &profile, errors, sources, settings,
     )))
 }
 
-fn resolve_shoot<'v>(
+#[derive(Clone, Copy)]
+struct ResolveRequest<'s, 'v> {
     item: &'v DecodedObject<'v>,
-    shoot: &Shoot<'v>,
+    /// The fields of `item`, as written.
+    shoot: &'s Shoot<'v>,
+    /// The result of applying `item` to its stored Shoot, if it has one.
+    update: Option<&'s Shoot<'v>>,
+}
+
+fn resolve_shoot<'v>(
+    request: ResolveRequest<'_, 'v>,
     profile: &'v PreparedProfile<'v>,
     rejections: Vec<ShootRejection>,
     sources: &'v Sources,
     settings: &Settings,
 ) -> ResolvedShoot<'v> {
-    // A running Shoot keeps the entries that a new one could not use.
-    let is_unchanged = item.object.meta.is_deleted() || item.source.is_stored();
-    let validated = profile.admit(shoot, settings.operation == Operation::Create, is_unchanged);
+    let ResolveRequest {
+        item,
+        shoot,
+        update,
+    } = request;
+    // A running Shoot keeps the entries that a new one could not use. An update has been validated.
+    let is_unchanged = item.object.meta.is_deleted() || item.source.is_stored() || update.is_some();
+    let is_create = settings.operation == Operation::Create;
+    let validated = profile.admit(update.unwrap_or(shoot), is_create, is_unchanged);
     let is_readable = |parts: &[&'static str]| profile.usable.unread(parts).is_none();
     let mut stored = profile.stored(shoot).shoot;
     revert_unreliable_defaults(&mut stored, shoot, is_readable);
     let place = |item: &DecodedObject<'_>| DocumentLocation::of(item, sources);
     let meta = &item.object.meta;
-    let filled = list_defaulted_fields(shoot, &stored, &profile.offer);
+    let mut filled = list_defaulted_fields(shoot, &stored, &profile.offer);
+    let mut retained = Vec::new();
+    if let Some(update) = update {
+        stored = update.clone();
+        let fields = list_defaulted_fields(shoot, &stored, &profile.offer).into_iter();
+        (filled, retained) = fields.partition(|field| filled.contains(field));
+    }
     let rules = AppliedDefaults::new(&filled);
     let mut pools = ResolvedPool::resolve_all(&stored, profile, &validated, &rejections, &rules);
     let mut admitted = AdmissionResult::for_shoot(&pools, &validated, &rejections);
@@ -219,6 +247,7 @@ fn resolve_shoot<'v>(
         pools,
         by_pool: group_by_pool(&rejections),
         filled,
+        retained,
         refusals: rejections,
     }
 }

@@ -53,7 +53,8 @@ impl ResolvedShoot<'_> {
             };
             (filled.path.clone(), value)
         };
-        let values: Vec<_> = self.filled.iter().map(value).collect();
+        let fields = self.filled.iter().chain(&self.retained);
+        let values: Vec<_> = fields.map(value).collect();
         let mut text = edit::fill(text, &values).ok_or(WriteDefaultsError::Entangled)?;
         if !text.ends_with('\n') {
             text.push('\n');

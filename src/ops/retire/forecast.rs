@@ -80,7 +80,7 @@ impl<'a> Retirement<'a> {
             explain: true,
         };
         let mut simulator = FleetSimulator::new(options, self.sources);
-        let mut fails = details.breaks_other_versions || self.fails_for_unknown_shoots();
+        let mut fails = details.breaks_maintenance || self.fails_for_unknown_shoots();
         let mut shoots = Vec::new();
         for user in &self.shoots {
             let shoot = simulator.forecast(user.item, &user.stored, user.profile);

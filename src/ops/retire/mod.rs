@@ -2,13 +2,14 @@
 //! accepts, and the resulting maintenance updates.
 
 mod deprecation;
-mod effects;
 mod expiring;
 mod forecast;
 mod next_edit;
 mod plan;
+mod released;
 mod removal;
 mod selection;
+mod upgrade_paths;
 mod usage;
 
 pub(super) use deprecation::deprecate_version;
@@ -168,16 +169,18 @@ impl Retirement<'_> {
 /// The parts of a plan that [`Retirement`] does not hold.
 #[derive(Debug, Default)]
 pub(crate) struct RetirementDetails {
-    /// The Shoots on lower versions that lose their upgrade path.
+    /// The Shoots that lose their upgrade path, whether or not their version expires.
     pub lost_upgrade_paths: Vec<String>,
     /// The number of Shoots in the input that use the profile.
     pub profile_shoots: usize,
     /// Whether the next edit removes a version that is neither deprecated nor expired.
     pub is_unannounced_removal: bool,
-    /// The Shoots on other versions whose maintenance fails after the next edit.
+    /// The Shoots whose maintenance fails because of the next edit.
     pub failing_shoots: Vec<String>,
-    /// Whether the next edit breaks the maintenance of other versions, even without known Shoots.
-    pub breaks_other_versions: bool,
+    /// Whether the next edit breaks maintenance, even without known Shoots.
+    pub breaks_maintenance: bool,
+    /// Whether the next edit is not written by default.
+    pub needs_force: bool,
     pub projects: Projects,
 }
 

@@ -1,16 +1,17 @@
 //! Assembles a retirement plan: the next edit, and its effect on maintenance.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
-use super::effects::find_lost_upgrade_paths;
 use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
+use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{
     EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot, RetirementState,
     cloud_profile_spec, deprecation,
 };
 use crate::analysis::Manifests;
+use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
@@ -27,7 +28,9 @@ use crate::base::source::Place;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
-use crate::ops::editing::{EditError, expiration_date, find_version};
+use crate::ops::editing::{
+    EditError, expiration_date, find_broken_maintenance, find_rejections, find_version,
+};
 use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
@@ -40,7 +43,7 @@ pub(crate) fn plan_retirement<T>(
 ) -> Result<T, EditError> {
     let (sources, entry, now) = (inputs.sources, request.entry, settings.now);
     let files = parse_files(sources, inputs.inputs);
-    let manifests = Manifests::new(&files, &[]);
+    let manifests = Manifests::new(&files, &[]).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let uses = snapshot.uses(now);
     let profile = select_profile(&uses.profiles, request, inputs)?;
@@ -54,10 +57,6 @@ pub(crate) fn plan_retirement<T>(
     let classification = version.map(|version| version.classification_at(now));
     let is_removable = edit.state == RetirementState::Removable;
     let mut details = RetirementDetails {
-        lost_upgrade_paths: match is_removable {
-            true => find_lost_upgrade_paths(profile, spec, entry, now),
-            false => Vec::new(),
-        },
         profile_shoots: profile.shoots.len(),
         is_unannounced_removal: is_removable
             && edit.removal.is_some()
@@ -73,19 +72,32 @@ pub(crate) fn plan_retirement<T>(
         Some(new) if file.file == item.file => new,
         _ => file,
     });
-    let new_manifests = Manifests::with_preview(new_files, [], Preview::default());
+    let new_manifests = Manifests::with_preview(new_files, [], Preview::default())
+        .with_shoot_form(ShootForm::Stored);
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
-    let old_matchers = snapshot.referred().matchers(Preview::default());
-    let new_matchers = new_snapshot.referred().matchers(Preview::default());
+    // A manifest may refer to a profile that its stored Shoot does not use yet.
+    let old_referred = snapshot.referred_including(snapshot.input.other_forms());
+    let new_referred = new_snapshot.referred_including(new_snapshot.input.other_forms());
+    let old_matchers = old_referred.matchers(Preview::default());
+    let new_matchers = new_referred.matchers(Preview::default());
     let old_profiles = PreparedProfile::all(&old_matchers, now);
     let new_profiles = PreparedProfile::all(&new_matchers, now);
+    if is_removable {
+        details.lost_upgrade_paths =
+            find_lost_upgrade_paths(profile, entry, &old_referred, &old_profiles, now);
+    }
     let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
-    let (shoots, skipped) = split_affected_shoots(&usage, old_items, |index| {
-        let old = find_readable_profile(&old_items[index], snapshot.referred(), &old_profiles);
-        let item = new_items.get(index)?;
-        old.zip(find_readable_profile(
-            item,
-            new_snapshot.referred(),
+    let old_forms = old_items.iter().chain(snapshot.other_forms());
+    let new_forms = new_items.iter().chain(new_snapshot.other_forms());
+    let counterparts: HashMap<_, _> = old_forms
+        .map(DecodedObject::object_id)
+        .zip(new_forms)
+        .collect();
+    let (shoots, skipped) = split_affected_shoots(&usage, |old| {
+        let new = counterparts.get(&old.object_id())?;
+        find_readable_profile(old, &old_referred, &old_profiles).zip(find_readable_profile(
+            new,
+            &new_referred,
             &new_profiles,
         ))
     });
@@ -137,7 +149,12 @@ pub(crate) fn plan_retirement<T>(
         edited.assess(inputs.inputs, policy, settings, |assessment| {
             let diff = Some(&assessment.comparison.diff);
             let retirement = Retirement { diff, ..retirement };
-            details.assess_failures(&retirement, assessment);
+            let failing = find_broken_maintenance(assessment);
+            details.breaks_maintenance = failing.is_some();
+            details.failing_shoots = failing.into_iter().flatten().collect();
+            details.needs_force = !details.failing_shoots.is_empty()
+                || !retirement.new_errors().is_empty()
+                || find_rejections(assessment).next().is_some();
             report(&retirement, &details, Some(assessment))
         }),
     )
@@ -147,20 +164,21 @@ pub(crate) fn plan_retirement<T>(
 /// Shoot's profile before and after the edit.
 fn split_affected_shoots<'a>(
     usage: &EntryUsage<'a>,
-    items: &'a [DecodedObject<'a>],
-    profiles: impl Fn(usize) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
+    profiles: impl Fn(
+        &'a DecodedObject<'a>,
+    ) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
 ) -> (Vec<RetirementShoot<'a>>, Vec<&'a DecodedObject<'a>>) {
     let (mut shoots, mut unknown) = (Vec::new(), Vec::new());
-    for (index, (control_plane, pools)) in &usage.shoots {
-        let item = &items[*index];
-        match item.shoot().zip(profiles(*index)) {
+    for user in &usage.shoots {
+        let item = user.item;
+        match item.shoot().zip(profiles(item)) {
             // The stored Shoot was defaulted before the edit.
             Some((shoot, (before, profile))) => shoots.push(RetirementShoot {
                 item,
                 stored: before.stored(&shoot).shoot,
                 profile,
-                whole: *control_plane,
-                pools: pools.clone(),
+                whole: user.control_plane,
+                pools: user.pools.clone(),
             }),
             None => unknown.push(item),
         }

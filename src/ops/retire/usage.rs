@@ -1,7 +1,5 @@
 //! Collects the objects that use an entry, or might.
 
-use std::collections::{BTreeMap, HashMap};
-
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
 use crate::analysis::{Snapshot, Uncertainty};
@@ -10,14 +8,21 @@ use crate::base::model::path::FieldPath;
 /// See the fields of [`super::Retirement`].
 #[derive(Default)]
 pub(super) struct EntryUsage<'a> {
-    /// By object index: whether the control plane uses the entry, and which worker pools do.
-    pub shoots: BTreeMap<usize, (bool, Vec<&'a str>)>,
+    pub shoots: Vec<ShootUsage<'a>>,
     pub children: Vec<&'a DecodedObject<'a>>,
     pub orphaned_shoots: Vec<&'a DecodedObject<'a>>,
     pub unreadable_fields: Vec<(&'a DecodedObject<'a>, FieldPath)>,
     pub hides_users: bool,
     pub may_be_used: bool,
     pub knows_shoots: bool,
+}
+
+/// A Shoot that uses the entry.
+pub(super) struct ShootUsage<'a> {
+    /// The stored Shoot, or its manifest if only that names the entry.
+    pub item: &'a DecodedObject<'a>,
+    pub control_plane: bool,
+    pub pools: Vec<&'a str>,
 }
 
 impl<'a> EntryUsage<'a> {
@@ -27,30 +32,17 @@ impl<'a> EntryUsage<'a> {
         entry: EntryKey<'a>,
     ) -> Self {
         let users = snapshot.users_of(profile, entry);
-        let indices: HashMap<_, usize> = snapshot
-            .input
-            .items
-            .iter()
-            .map(DecodedObject::object_id)
-            .zip(0..)
-            .collect();
         let mut usage = Self {
             hides_users: profile.listed(entry).is_some_and(|entry| entry.is_hidden),
             knows_shoots: true,
             ..Self::default()
         };
         for user in users.definite {
-            match (user.how, indices.get(&user.item.object_id())) {
+            match user.how {
                 // A child's machine types do not depend on its parent's.
-                (UsageKind::Child(_), _) if entry.what != EntryKind::MachineType => {
-                    usage.children.push(user.item);
-                }
-                (UsageKind::Shoot { pool, .. }, Some(index)) => {
-                    let (control_plane, pools) = usage.shoots.entry(*index).or_default();
-                    *control_plane |= pool.is_none();
-                    pools.extend(pool);
-                }
-                _ => {}
+                UsageKind::Child(_) if entry.what == EntryKind::MachineType => {}
+                UsageKind::Child(_) => usage.children.push(user.item),
+                UsageKind::Shoot { pool, .. } => usage.add_shoot(user.item, pool),
             }
         }
         for reason in users.possible {
@@ -65,6 +57,21 @@ impl<'a> EntryUsage<'a> {
             }
         }
         usage
+    }
+
+    /// The uses of one Shoot are consecutive.
+    fn add_shoot(&mut self, item: &'a DecodedObject<'a>, pool: Option<&'a str>) {
+        match self.shoots.last_mut() {
+            Some(last) if last.item.is_same_object(item) => {
+                last.control_plane |= pool.is_none();
+                last.pools.extend(pool);
+            }
+            _ => self.shoots.push(ShootUsage {
+                item,
+                control_plane: pool.is_none(),
+                pools: Vec::from_iter(pool),
+            }),
+        }
     }
 
     pub(crate) fn is_uncertain(&self) -> bool {

@@ -5,15 +5,14 @@ use serde::Serialize;
 
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
-use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges};
-use crate::ops::assessment::{Assessment, Verdict};
+use crate::ops::assessment::Assessment;
 use crate::ops::diff::ChangeVerdict;
-use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent, ReportStatus};
+use crate::ops::editing::find_rejections;
+use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::views::retire::{
-    EditedObjectJson, MAX_IMPACTS, describe_unquoted, find_line, format_entry_heading,
-    format_entry_kind,
+    EditedObjectJson, describe_unquoted, find_line, format_entry_heading, format_entry_kind,
 };
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
@@ -189,7 +188,9 @@ impl<'a> AddReport<'a> {
         assessment: &Assessment<'_>,
     ) -> Self {
         Self {
-            refused: self.refused || assessment.summary.verdict() == Verdict::Rejected,
+            refused: !self.errors.is_empty()
+                || find_rejections(assessment).next().is_some()
+                || assessment.summary.blocked_shoots > 0,
             deprecation_helps: related.deprecation_helps,
             deprecated: related
                 .deprecated
@@ -261,7 +262,6 @@ impl<'a> AddReport<'a> {
         &self,
         addition: &'a Addition<'a>,
         related: &RelatedChanges,
-        changes: &'a EditEffects<'a>,
     ) -> Document {
         let mut out = Document::default();
         out.heading(format!(
@@ -273,21 +273,6 @@ impl<'a> AddReport<'a> {
             self.line
         ));
         out.wrapped(0, self.describe_summary(addition.entry.what, related));
-        let rejected: Vec<String> = addition
-            .diff
-            .refused
-            .iter()
-            .map(Finding::field_and_message)
-            .collect();
-        if self.errors.iter().any(|error| rejected.contains(error)) {
-            out.wrapped(0, "The API server would reject this edit (see below).");
-        }
-        for error in self.errors.iter().filter(|error| !rejected.contains(error)) {
-            out.wrapped(0, format!("Error: {error}"));
-        }
-        for remedy in self.remedies() {
-            out.wrapped(0, remedy);
-        }
         if self.provider_unknown {
             out.wrapped(
                 0,
@@ -312,18 +297,6 @@ impl<'a> AddReport<'a> {
             out.blank();
             out.push(DocumentBlock::Table(self.flavor_table()));
         }
-        out.blank();
-        let mut report = changes.report();
-        // The comparison assumes that the references have been filled in.
-        if !self.artifacts.is_empty() && report.status <= ReportStatus::Risky {
-            report.status = ReportStatus::Risky;
-            "Incomplete: fill in the image references before you apply this change"
-                .clone_into(&mut report.headline);
-        }
-        out.append(report.document(ReportExtent {
-            max_impacts: MAX_IMPACTS,
-            only_impacts: false,
-        }));
         out
     }
 

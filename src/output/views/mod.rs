@@ -5,6 +5,7 @@ mod artifact_name;
 pub(crate) mod check;
 pub mod config;
 pub mod diff;
+pub(crate) mod edit_review;
 pub mod maintain;
 pub mod match_;
 pub mod migrate;

@@ -131,8 +131,8 @@ fn lint_reports_only_the_image_references_to_fill_in() {
             (i32::from(written.exit.code()), written.stdout.as_str()),
             (0, "")
         );
-        // The first two lines name the file and the edit, and the last counts the Shoots.
-        assert_eq!(written.stderr.lines().count(), places.len() + 3);
+        // The other lines name the file, the edit, the result of `check` and the number of Shoots.
+        assert_eq!(written.stderr.lines().count(), places.len() + 4);
         let text = text_of(&dir);
         let new = added(&profile, &text);
         assert!(new.iter().all(|line| !line.contains('#')), "{new:?}");

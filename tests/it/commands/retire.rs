@@ -157,6 +157,7 @@ fn plan_matches_maintain_and_lint() {
         if edit["accepted"] == true {
             let mut args = entry.to_vec();
             args.push("--write");
+            args.extend((report["fails"] == true).then_some("--force"));
             let written = retire(&dir, &args);
             assert_eq!(written.stdout, "", "{}", written.stderr);
             assert_ne!(text_of(&dir, "profile.yaml"), PROFILE, "{}", written.stderr);
@@ -710,7 +711,7 @@ fn reports_invalid_requests() {
         assert!(
             newest
                 .stderr
-                .contains("fails validation:\n  spec.kubernetes.versions"),
+                .contains("rule: lifecycle/expiring-latest-version"),
             "{}",
             newest.stderr
         );
@@ -720,7 +721,7 @@ fn reports_invalid_requests() {
 
 #[test]
 fn existing_errors_get_the_edit_rejected() {
-    let output = "so the API server would reject this edit; run `cpcap lint` to see it.";
+    let output = "the API server would reject this edit, so --write requires --force";
     let stages = PROFILE.replace(
         "{version: 1.0.1, classification: supported}",
         "{version: 1.0.1, lifecycle: [{classification: supported}]}",
@@ -748,15 +749,16 @@ fn existing_errors_get_the_edit_rejected() {
         let (diff, written) = (run(&["--diff"]), run(&["--write", "-q"]));
         for ran in [&diff, &written] {
             assert!(ran.stderr.contains(output), "{}", ran.stderr);
-            assert!(!ran.stderr.contains("changed"), "{}", ran.stderr);
         }
         assert!(
             diff.stdout.starts_with("--- profile.yaml"),
             "{}",
             diff.stdout
         );
+        assert_eq!(text_of(&dir, "profile.yaml"), profile);
+        let forced = run(&["--write", "--force"]);
         assert_ne!(text_of(&dir, "profile.yaml"), profile);
-        for ran in [plan, report, diff, written] {
+        for ran in [plan, report, diff, written, forced] {
             assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
         }
     }
@@ -943,7 +945,7 @@ fn keeps_a_required_upgrade_target() {
     dir.write("old.yaml", text_of(&dir, "profile.yaml"));
     let ran = plan(&dir, &entry, &[&ALL[..], &["--write"]].concat());
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-    let output = "removing it would make maintenance fail for `garden-x/new`\n  help: first add";
+    let output = "affects: garden-x/new (pool general)\n          risk: noUpgradePath\n  help: this edit breaks";
     assert!(ran.stderr.contains(output), "{}", ran.stderr);
     let old = text_of(&dir, "profile.yaml");
     assert_eq!(old, text_of(&dir, "old.yaml"));

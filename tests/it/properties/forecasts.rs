@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 
 use crate::common::Dir;
 
-const NOW: &str = "--now=2027-01-31T12:00:00Z";
-const KUBERNETES: [&str; 4] = ["1.32.9", "1.33.7", "1.34.4", "1.35.1"];
-const IMAGES: [&str; 4] = ["1.0.0", "1.1.0", "2.0.0", "2.1.0"];
-const TYPES: [&str; 3] = ["small", "medium", "large"];
+pub(super) const NOW: &str = "--now=2027-01-31T12:00:00Z";
+pub(super) const KUBERNETES: [&str; 4] = ["1.32.9", "1.33.7", "1.34.4", "1.35.1"];
+pub(super) const IMAGES: [&str; 4] = ["1.0.0", "1.1.0", "2.0.0", "2.1.0"];
+pub(super) const TYPES: [&str; 3] = ["small", "medium", "large"];
 const REGIONS: [&str; 2] = ["eu", "us"];
 /// The first date is in the past.
 const DATES: [&str; 4] = ["2027-01-01", "2027-03-10", "2027-08-01", "2028-02-01"];
@@ -29,7 +29,7 @@ struct Landscape {
     shoots: Vec<Value>,
 }
 
-fn pick<T: Copy>(rng: &mut Rng, values: &[T]) -> T {
+pub(super) fn pick<T: Copy>(rng: &mut Rng, values: &[T]) -> T {
     values[rng.usize(..values.len())]
 }
 
@@ -41,7 +41,7 @@ fn generate_version(rng: &mut Rng, version: &str, may_expire: bool) -> Value {
     entry
 }
 
-fn generate_profile(rng: &mut Rng) -> Value {
+pub(super) fn generate_profile(rng: &mut Rng) -> Value {
     let kubernetes =
         KUBERNETES.map(|version| generate_version(rng, version, version != KUBERNETES[3]));
     let images = IMAGES.map(|version| generate_version(rng, version, true));
@@ -97,7 +97,7 @@ fn edit_profile(rng: &mut Rng, spec: &mut Value) {
     }
 }
 
-fn generate_shoot(rng: &mut Rng, number: usize) -> Value {
+pub(super) fn generate_shoot(rng: &mut Rng, number: usize) -> Value {
     let (region, version) = (pick(rng, &REGIONS), pick(rng, &KUBERNETES[..3]));
     let zone = format!("{region}-a");
     let workers: Vec<_> = (0..rng.usize(1..3))

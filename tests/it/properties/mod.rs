@@ -3,6 +3,7 @@
 pub(crate) mod algebra;
 pub(crate) mod commands;
 pub(crate) mod corpus;
+pub(crate) mod edits;
 pub(crate) mod export_order;
 pub(crate) mod forecasts;
 pub(crate) mod legacy_equivalence;

@@ -35,7 +35,7 @@ pub const OTHER_KINDS: &[&str] = &[
 ];
 
 /// The kinds that cpcap reads.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
 pub enum ObjectKind {
     /// `CloudProfile`
     CloudProfile,

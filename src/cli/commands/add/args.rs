@@ -76,6 +76,9 @@ pub(in crate::cli) struct AddArgs {
 
     #[command(flatten)]
     pub edit: EditArgs,
+    /// Write the edit even if it is rejected or breaks maintenance.
+    #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
+    pub force: bool,
     /// Output format.
     #[arg(
         long,
@@ -126,7 +129,7 @@ pub(in crate::cli) enum AddFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edit introduces errors (missing image references do not count)
+  1  The edit is rejected or breaks maintenance (blank image references do not count)
   2  The version cannot be added, or the input is unreadable
 
 Examples:

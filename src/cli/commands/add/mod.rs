@@ -5,11 +5,11 @@ pub(in crate::cli) mod args;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::messages;
-use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Sources;
 use crate::cli::edits::{
-    EditCommand, PendingEdits, expiration_date, focus_inputs, landscape_policy,
+    EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
@@ -32,12 +32,21 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == AddFormat::Table,
+        notes_missing_export: args.format == AddFormat::Table,
         ..args.inputs.request(&paths)
     };
     let command = EditCommand {
         mode: args.edit,
         display: args.display,
+        format: match args.format {
+            AddFormat::Table => ReportFormat::Text,
+            AddFormat::Markdown => ReportFormat::Markdown,
+            AddFormat::Json => ReportFormat::Data,
+        },
         edit_all: args.all_profiles,
+        force: args.force,
+        may_need_server_side: false,
+        purpose: format!("Add {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
         add_to_landscape(args, entry, loaded, edits, io)
@@ -68,7 +77,6 @@ fn add_to_landscape(
     };
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
-    let mut is_rejected = false;
     for target in select_targets(args, entry, options, loaded, io)? {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
         let edit_inputs = EditInputs {
@@ -89,16 +97,34 @@ fn add_to_landscape(
                 .or(args.profile_name.as_deref())
                 .or(loaded.selection.single_name()),
         };
+        // An earlier edit may have left blanks in the same file.
+        let completed = edits.completed.as_ref().and_then(|sources| {
+            let inputs = EditInputs {
+                sources,
+                ..edit_inputs
+            };
+            add_version(
+                inputs,
+                request,
+                options,
+                &loaded.settings,
+                |_, related, _| related.completed_text,
+            )
+            .ok()
+        });
         let result = add_version(
             edit_inputs,
             request,
             options,
             &loaded.settings,
-            |addition, related, assessment| {
+            |addition, mut related, assessment| {
+                if let Some(text) = completed {
+                    related.completed_text = text;
+                }
                 let changes = EditEffects::from_assessment(assessment, addition.sources);
                 let report = AddReport::new(addition, &changes).with_related(&related, assessment);
                 print_notes(&related.artifact_notes, io);
-                let document = || report.document(addition, &related, &changes);
+                let document = || report.document(addition, &related);
                 edits.reports.push(match args.format {
                     AddFormat::Table => {
                         io.render(document(), args.display.quiet, args.display.color)
@@ -107,7 +133,7 @@ fn add_to_landscape(
                     AddFormat::Json => json::to_pretty_string(&report)?,
                 });
                 record_edit(args, (addition, &related), &report, edits);
-                CliResult::Ok(report.refused)
+                CliResult::Ok(())
             },
         );
         match (&result, &target) {
@@ -123,13 +149,12 @@ fn add_to_landscape(
             )),
             _ => {}
         }
-        is_rejected |= result.map_err(CliError::operation)??;
+        result.map_err(CliError::operation)??;
     }
     if args.all_profiles && args.format == AddFormat::Json {
         edits.combine_json_reports();
     }
-    edits.is_blocked |= args.all_profiles && is_rejected;
-    Ok(shoots::exit_code(!is_incomplete, is_rejected))
+    Ok(shoots::exit_code(!is_incomplete, false))
 }
 
 /// Returns the profiles to edit. `None` leaves the choice, or the error, to [`add_version`].
@@ -215,20 +240,16 @@ fn record_edit(
     edits: &mut PendingEdits,
 ) {
     let profile = messages::describe_object(addition.profile);
+    if edits.completed.is_some() || related.completed_text != addition.text {
+        let completed = edits.completed.get_or_insert_with(|| edits.sources.clone());
+        completed.replace(addition.profile.file, related.completed_text.as_str());
+    }
     edits.record(
         addition.profile.file,
         addition.text,
         report.describe_edit(addition, related),
     );
-    edits.reject(&profile, addition.errors);
-    report
-        .remedies()
-        .for_each(|remedy| edits.add_detail(remedy));
-    if report.refused && addition.errors.is_empty() {
-        edits.warn(format!(
-            "the API server would reject {profile} because of existing errors; run `cpcap lint`"
-        ));
-    }
+    report.remedies().for_each(|remedy| edits.add_hint(remedy));
     if args.deprecate_previous && report.deprecated.is_empty() {
         edits.warn(format!(
             "warning: {profile} has no previous version to deprecate"
@@ -239,7 +260,7 @@ fn record_edit(
             "warning: unsupported provider; update `providerConfig` of {profile} manually"
         ));
     }
-    if args.edit.diff || addition.errors.is_empty() {
+    if args.edit.diff || args.force || addition.errors.is_empty() {
         // Positions in rendered output would not match the source file.
         let with_positions = addition.profile.source.rendered_from().is_none();
         for blank in report.describe_blanks(with_positions) {

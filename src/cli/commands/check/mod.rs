@@ -13,7 +13,7 @@ use crate::cli::landscapes::Workspace;
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
-use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests, StoredRole};
+use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests};
 use crate::cli::settings::server::{configure_server, selected_release};
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, memory, settings};
 use crate::ops::assessment::LandscapePolicy;
@@ -27,7 +27,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
     let request = InputRequest {
         apply: args.apply,
-        stored: StoredRole::Apply,
+        validates_files: true,
         now: args.clock.now,
         memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &[]).with_rules(&args.settings)

@@ -88,7 +88,6 @@ fn format_report(
                 } else {
                     args.max_impacts
                 },
-                only_impacts: false,
             };
             let options = io.render_options(io.color(is_terminal, args.display.color));
             let mut text = report

@@ -120,7 +120,6 @@ impl DiffArgs {
                 0 => usize::MAX,
                 limit => limit,
             },
-            only_impacts: false,
         }
     }
 }

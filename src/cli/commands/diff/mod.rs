@@ -9,9 +9,7 @@ use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::landscapes::LandscapeManifests;
-use crate::cli::runner::{
-    InputRequest, Loader, StoredRole, for_each_landscape, require_one_landscape,
-};
+use crate::cli::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, memory};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{ChangeState, Revisions, compare_revisions};
@@ -26,7 +24,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         with: &args.context.with,
         apply: args.apply,
-        stored: StoredRole::Apply,
+        validates_files: true,
         gates: Some(&args.gates),
         provider: Some(&args.provider),
         now: args.against_now,

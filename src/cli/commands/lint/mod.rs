@@ -1,6 +1,7 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
+mod scope;
 mod upgrade;
 
 use std::io::{self, Write};
@@ -18,7 +19,7 @@ use crate::check::lint::LintOutcome;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::flags::OperationArg;
 use crate::cli::progress;
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole, require_one_landscape};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
 use crate::cli::{
     CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
 };
@@ -34,7 +35,7 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         old: &args.old,
         target_kubernetes: args.target_kubernetes,
         apply: args.apply,
-        stored: StoredRole::Apply,
+        validates_files: true,
         reports_coverage: !args.display.quiet,
         objects_exist: args.operation == Some(OperationArg::Update),
         now: args.clock.now,
@@ -173,7 +174,9 @@ fn lint_landscapes(
             &settings,
             &mut progress::set_count,
         );
-        upgrade::add_upgrade_findings(outcome, args, loaded, &settings, io)
+        let mut outcome = upgrade::add_upgrade_findings(outcome, args, loaded, &settings, io)?;
+        scope::remove_other_shoots(&mut outcome, loaded);
+        CliResult::Ok(outcome)
     });
     let mut merged = outcomes.next().transpose()?.unwrap_or_default();
     for outcome in outcomes {

@@ -2,6 +2,7 @@
 
 pub(in crate::cli) mod args;
 
+use std::collections::HashMap;
 use std::io;
 
 use crate::analysis::Snapshot;
@@ -9,14 +10,15 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
-use crate::analysis::uses::collect_in_full;
+use crate::analysis::uses::{collect_in_full, has_pending_entries};
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::reader::InputReader;
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
 use crate::ops::maintain::{
@@ -43,18 +45,19 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         )));
     }
     let gates = args.release.into();
+    let subject = select_subject(args, io)?;
+    let has_shoots = subject == CommandSubject::Shoots;
     let request = InputRequest {
         gates: Some(&gates),
         profiles: &args.profile.profiles,
         with: &args.context.with,
         provider: Some(&args.provider),
-        profiles_are_context: !args.has_only_profiles(),
+        profiles_are_context: has_shoots,
         per_landscape: args.format == Default::default(),
-        stored: match args.has_only_profiles() {
-            true => StoredRole::Profiles,
-            false => StoredRole::Forecast,
-        },
-        reports_coverage: !args.display.quiet && !args.has_only_profiles(),
+        subject,
+        needs_shoots: has_shoots,
+        notes_missing_export: args.format == Default::default() && io.are_directories(&args.paths),
+        reports_coverage: !args.display.quiet && has_shoots,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Maintain, Preview::default());
@@ -64,17 +67,21 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         .shoots
         .run(command, &request, io, |loaded, snapshot, problems, io| {
             loaded.selection.warn_about_shared_file(io);
+            let lists_profiles = !has_shoots || lacks_shoots(args, snapshot.input);
             if may_have_sections
                 && loaded.landscape().is_some()
                 && args.is_summary()
-                && is_about_profiles(args, snapshot.input)
+                && lists_profiles
             {
                 has_skipped = true;
                 writeln!(io.stdout, "No Shoots to summarize")?;
                 return Ok(Exit::Success);
             }
             has_forecast = true;
-            forecast_landscape(args, start, loaded, snapshot, problems, io)
+            if has_shoots {
+                warn_about_context_shoots(args, loaded, snapshot.context, io);
+            }
+            forecast_landscape(args, start, lists_profiles, loaded, snapshot, problems, io)
         })?;
     if has_skipped && !has_forecast {
         io.stdout.flush()?;
@@ -83,19 +90,49 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     Ok(exit)
 }
 
+/// `--profile` on its own asks about the profile, unless there is an export with its Shoots.
+fn select_subject(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult<CommandSubject> {
+    if !args.has_only_profiles() {
+        return Ok(CommandSubject::Shoots);
+    }
+    let reader = InputReader::new(&args.input, io)?;
+    let has_export = reader.exports().paths().iter().any(|path| path.exists());
+    Ok(match has_export {
+        true => CommandSubject::Shoots,
+        false => CommandSubject::Profiles,
+    })
+}
+
 /// Returns whether the input has profiles, but no Shoots to forecast.
-fn is_about_profiles(args: &MaintainArgs, landscape: &Landscape<'_>) -> bool {
+fn lacks_shoots(args: &MaintainArgs, landscape: &Landscape<'_>) -> bool {
     let mut items = landscape.items.iter();
-    args.has_only_profiles()
-        || !args.shoots.is_set()
-            && !landscape.items.is_empty()
-            && items.all(|item| item.body.profile().is_some())
-            && input_errors::files_with_syntax_problems(&[landscape]).is_empty()
+    !args.shoots.is_set()
+        && !landscape.items.is_empty()
+        && items.all(|item| item.body.profile().is_some())
+        && input_errors::files_with_syntax_problems(&[landscape]).is_empty()
+}
+
+fn warn_about_context_shoots(
+    args: &MaintainArgs,
+    loaded: &LoadedInputs<'_>,
+    context: &Landscape<'_>,
+    io: &mut Io<'_>,
+) {
+    let is_shoot = |item: &&DecodedObject<'_>| item.body.profile().is_none();
+    let left_out = context.items.iter().filter(is_shoot).count();
+    let is_about_fleet = (args.summary || !args.context.with.is_empty()) && !loaded.is_limited;
+    if left_out > 0 && is_about_fleet && !args.shoots.is_set() {
+        io.complain(&format!(
+            "note: left out {} of the context, such as --with; pass Shoots as paths or with --stored",
+            messages::pluralize(left_out, "Shoot")
+        ));
+    }
 }
 
 fn forecast_landscape(
     args: &MaintainArgs,
     start: Time,
+    lists_profiles: bool,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
@@ -112,16 +149,7 @@ fn forecast_landscape(
         start,
         now: io.now,
     };
-    let is_shoot = |item: &&DecodedObject<'_>| item.body.profile().is_none();
-    let left_out = context.items.iter().filter(is_shoot).count();
-    let is_about_fleet = args.summary || !args.context.with.is_empty();
-    if left_out > 0 && is_about_fleet && !args.has_only_profiles() && !args.shoots.is_set() {
-        io.complain(&format!(
-            "note: left out {} of the context, such as --with; pass Shoots as paths or with --stored",
-            messages::pluralize(left_out, "Shoot")
-        ));
-    }
-    if is_about_profiles(args, landscape) {
+    if lists_profiles {
         if args.is_summary() {
             return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
         }
@@ -147,8 +175,28 @@ fn forecast_landscape(
             for reason in &forecast.unanswered {
                 problems.report(&reason.clone().into());
             }
-            run.report_shoots(forecast, io)
+            let exit = run.report_shoots(forecast, io)?;
+            warn_about_pending_manifests(landscape, io);
+            Ok(exit)
         })
+    }
+}
+
+/// Maintenance updates the running Shoot, so its forecast may change once the manifest is applied.
+fn warn_about_pending_manifests(landscape: &Landscape<'_>, io: &mut Io<'_>) {
+    let manifests = landscape.other_forms().iter();
+    let manifests: HashMap<_, _> = manifests.map(|item| (item.key(), item)).collect();
+    let pending = landscape.items.iter().filter(|stored| {
+        let manifest = manifests.get(&stored.key());
+        manifest.is_some_and(|manifest| has_pending_entries(manifest, stored))
+    });
+    let names: Vec<String> = pending.map(messages::describe_object).collect();
+    if !names.is_empty() {
+        io.complain(&format!(
+            "note: the forecast starts from the stored state, which differs from the manifest in \
+             versions or worker pools for {}",
+            messages::join_truncated(&names, 3, 3)
+        ));
     }
 }
 

@@ -19,7 +19,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::capability::WorkerRequirements;
@@ -49,7 +49,8 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
-        stored: StoredRole::Profiles,
+        subject: CommandSubject::Profiles,
+        needs_shoots: false,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());

@@ -74,7 +74,7 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Migration"
     )]
     pub stage: Option<StageArg>,
-    /// Continue even if verification fails.
+    /// Continue even if verification fails or maintenance breaks.
     #[arg(long, help_heading = "Migration")]
     pub force: bool,
     #[command(flatten)]
@@ -138,7 +138,7 @@ pub(in crate::cli) enum MigrateFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  All profiles were migrated and verified
-  1  Verification failed
+  1  Verification failed, or the edit is rejected or breaks maintenance
   2  A profile cannot be migrated, or the input is unreadable
 
 Examples:

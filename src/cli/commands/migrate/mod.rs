@@ -4,12 +4,10 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
-use crate::cli::edits::{EditCommand, PendingEdits, landscape_policy};
-use crate::cli::io::ColorChoice;
+use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
-use crate::ops::editing::EditedFiles;
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
     plan_migration,
@@ -28,7 +26,11 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
     let command = EditCommand {
         mode: args.edit,
         display: args.display,
+        format: ReportFormat::Data,
         edit_all: false,
+        force: args.force,
+        may_need_server_side: true,
+        purpose: "Migrate to machine capabilities".to_owned(),
     };
     command.run(&request, io, |loaded, edits, io| {
         migrate_landscape(args, loaded, edits, io)
@@ -118,20 +120,16 @@ fn migrate_landscape(
              in use; pass an export with --stored",
         );
     }
-    let are_pools_known = plan
-        .pools
-        .as_ref()
-        .is_some_and(|pools| pools.unjudged.is_empty());
-    if are_pools_known && (holds || args.force) {
-        print_risks(&plan, loaded, io);
+    if holds || args.force {
+        record_edits(&plan, loaded, edits);
     }
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
         io.complain("verification failed, so nothing was written; use --force to migrate anyway");
         edits.is_blocked = true;
-    } else {
-        emit_migration(args, &plan, loaded, edits)?;
+    } else if !args.edit.diff && !args.edit.write {
+        edits.reports.push(select_single_text(&plan)?.to_owned());
     }
     Ok(shoots::exit_code(
         !failed && !plan.profiles.is_empty(),
@@ -139,47 +137,24 @@ fn migrate_landscape(
     ))
 }
 
-/// Prints what `check` would report, if the migration puts a Shoot at risk.
-fn print_risks(plan: &MigrationPlan, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
-    let texts = loaded.primary.iter().zip(&plan.texts);
-    let changed = texts
-        .map(|(input, text)| (input.file, text.as_str()))
-        .filter(|(file, text)| loaded.sources.get(*file).text() != *text);
-    let edited = EditedFiles::new(&loaded.sources, changed);
-    let policy = Some(landscape_policy(loaded));
-    edited.assess(&loaded.all(), policy, &loaded.settings, |assessment| {
-        if assessment.summary.shoots_at_risk > 0 {
-            let document = view::render_risks(assessment, &edited.sources);
-            let text = io.render(document, true, Some(ColorChoice::Never));
-            text.trim_end()
-                .lines()
-                .for_each(|line| io.print_detail(line));
-        }
-    });
+/// Returns the positions of the inputs that contain profiles.
+fn list_inputs(plan: &MigrationPlan) -> BTreeSet<usize> {
+    plan.profiles.iter().map(|profile| profile.input).collect()
 }
 
-/// Records the migrated files as edits, or as the output.
-fn emit_migration(
-    args: &MigrateArgs,
-    plan: &MigrationPlan,
-    loaded: &LoadedInputs<'_>,
-    edits: &mut PendingEdits,
-) -> CliResult<()> {
-    let inputs: BTreeSet<usize> = plan.profiles.iter().map(|profile| profile.input).collect();
-    if !args.edit.diff && !args.edit.write {
-        if inputs.len() != 1 {
-            return Err(CliError::Input(format!(
-                "{} files contain profiles; use --diff to preview the changes, or --write to \
-                 apply them",
-                inputs.len()
-            )));
-        }
-        edits
-            .reports
-            .push(plan.texts[plan.profiles[0].input].clone());
-        return Ok(());
+/// Returns the migrated file. Only one can be printed.
+fn select_single_text(plan: &MigrationPlan) -> CliResult<&str> {
+    match list_inputs(plan).len() {
+        1 => Ok(&plan.texts[plan.profiles[0].input]),
+        count => Err(CliError::Input(format!(
+            "{count} files contain profiles; use --diff to preview the changes, or --write to \
+             apply them"
+        ))),
     }
-    for input in inputs {
+}
+
+fn record_edits(plan: &MigrationPlan, loaded: &LoadedInputs<'_>, edits: &mut PendingEdits) {
+    for input in list_inputs(plan) {
         let descriptions = plan
             .profiles
             .iter()
@@ -188,5 +163,4 @@ fn emit_migration(
             .collect();
         edits.record(loaded.primary[input].file, &plan.texts[input], descriptions);
     }
-    Ok(())
 }

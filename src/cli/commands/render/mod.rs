@@ -21,7 +21,7 @@ use crate::base::model::spelling;
 use crate::base::source::FileId;
 use crate::check::lint::{LintOutcome, LintRequest, describe_uncertainty};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::gardener::merge::DroppedVersions;
 use crate::output::findings::rendered::{self as report, RenderOutput};
@@ -42,7 +42,8 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
         gates: Some(&args.gates),
         provider: Some(&args.provider),
         now: args.clock.now,
-        stored: StoredRole::Profiles,
+        subject: CommandSubject::Profiles,
+        needs_shoots: false,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Render, Preview::default());

@@ -4,8 +4,7 @@ pub(in crate::cli) mod args;
 mod site;
 mod validation_gaps;
 
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
 use crate::analysis::resolution::parents::ParentIndex;
@@ -14,10 +13,11 @@ use crate::base::config::Preview;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::check::lint::{describe_uncertainty, lint_snapshot};
+use crate::check::apply::StoredForms;
+use crate::check::lint::describe_uncertainty;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::cli::repository::Confinement;
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, progress, settings};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
@@ -36,7 +36,8 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         now: args.clock.now,
-        stored: StoredRole::Report,
+        subject: CommandSubject::Profiles,
+        notes_missing_export: io.are_directories(&args.paths),
         reports_coverage: !args.quiet,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
@@ -61,13 +62,10 @@ fn write_report(
         ..loaded.settings.clone()
     };
 
-    let outcome = lint_snapshot(
-        snapshot,
-        Landscape::empty(),
-        &StoredObjects::default(),
-        &settings,
-        &mut progress::set_count,
-    );
+    let stored = StoredForms::new(snapshot, &settings);
+    let outcome = stored
+        .apply(snapshot, &settings, &mut progress::set_count)
+        .outcome;
     let filters = TableFilters::default();
     let options = ProfilePageOptions {
         kind: TableKind::Versions,

@@ -24,7 +24,7 @@ pub(in crate::cli) struct ResolveArgs {
     ///
     /// Directories are searched for *.yaml, *.yml and *.json files. Defaults to the current
     /// directory.
-    #[arg(value_name = "SHOOT", default_value = ".")]
+    #[arg(value_name = "SHOOT")]
     pub paths: Vec<PathBuf>,
 
     #[command(flatten)]

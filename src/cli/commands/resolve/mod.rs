@@ -9,7 +9,7 @@ use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::Document;
@@ -33,9 +33,9 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         profiles_are_context: true,
         per_landscape: args.format == Default::default(),
         // A stored Shoot has no manifest to print.
-        stored: match args.write {
-            true => StoredRole::Profiles,
-            false => StoredRole::Shoots,
+        subject: match args.write {
+            true => CommandSubject::Manifests,
+            false => CommandSubject::Shoots,
         },
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
@@ -86,12 +86,6 @@ fn report_results(
         }
         return Err(CliError::input("the input has no Shoot"));
     }
-    if has_stored_state(&resolved.shoots, snapshot) {
-        io.complain(
-            "warning: manifests are validated on their own, so the API server may still reject \
-             them as updates of the stored Shoots; `cpcap lint` checks that",
-        );
-    }
     shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
     let selected: Vec<&ResolvedShoot<'_>> = resolved
@@ -135,17 +129,6 @@ fn report_results(
         is_complete,
         selected.iter().any(|shoot| !shoot.refusals.is_empty()),
     ))
-}
-
-/// Whether the manifest of one of the Shoots stands in for a stored Shoot.
-fn has_stored_state(shoots: &[ResolvedShoot<'_>], snapshot: &Snapshot<'_>) -> bool {
-    snapshot.sources.iter().any(|(_, source)| {
-        source.has_stored_shoots()
-            && shoots.iter().any(|shoot| {
-                !shoot.item.source.is_stored()
-                    && source.is_superseded(|| shoot.item.object.owned_key())
-            })
-    })
 }
 
 fn print_shoots(

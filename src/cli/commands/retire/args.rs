@@ -56,6 +56,9 @@ pub(in crate::cli) struct RetireArgs {
 
     #[command(flatten)]
     pub edit: EditArgs,
+    /// Write the edit even if it is rejected or breaks maintenance.
+    #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
+    pub force: bool,
     /// Output format.
     #[arg(
         long,
@@ -111,7 +114,7 @@ pub(in crate::cli) enum RetireFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edited profile would be rejected, or a Shoot has no upgrade path
+  1  The edit is rejected, or maintenance would fail
   2  No CloudProfile contains the entry, or the input is unreadable
 
 Examples:

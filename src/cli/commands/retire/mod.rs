@@ -8,7 +8,7 @@ use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
 use crate::cli::edits::{
-    EditCommand, PendingEdits, expiration_date, focus_inputs, landscape_policy,
+    EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
 use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
@@ -22,9 +22,7 @@ use crate::ops::retire::{
     plan_retirement,
 };
 use crate::output::views::diff::EditEffects;
-use crate::output::views::retire::{
-    ADD_VERSION, Notifications, RetireReport, describe_existing_errors,
-};
+use crate::output::views::retire::{Notifications, RetireReport};
 use crate::output::{Document, json};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
@@ -52,12 +50,21 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == RetireFormat::Table,
+        notes_missing_export: args.format == RetireFormat::Table,
         ..args.inputs.request(&paths)
     };
     let command = EditCommand {
         mode: args.edit,
         display: args.display,
+        format: match args.format {
+            RetireFormat::Table => ReportFormat::Text,
+            RetireFormat::Markdown => ReportFormat::Markdown,
+            RetireFormat::Json | RetireFormat::Csv => ReportFormat::Data,
+        },
         edit_all: args.all_profiles,
+        force: args.force,
+        may_need_server_side: false,
+        purpose: format!("Retire {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
         retire_in_landscape(args, (entry, &paths), notice, loaded, edits, io)
@@ -178,7 +185,7 @@ impl RetireRun<'_, '_> {
             )
             .map_err(CliError::operation)??;
             // The remaining patch versions would only repeat the error.
-            if !is_valid {
+            if !is_valid && !self.args.force {
                 break;
             }
         }
@@ -206,15 +213,14 @@ impl RetireRun<'_, '_> {
                 .iter()
                 .for_each(|line| io.complain(line)),
             RetireFormat::Table | RetireFormat::Markdown => {
-                let document = report.document(plan, changes.as_ref(), args.group_by.is_none());
+                let document = report.document(plan, args.group_by.is_none());
                 edits.reports.push(render_document(args, document, io));
             }
         }
         record_edit(args, plan, &report, edits);
         guard_removal(args, plan, (self.paths, &io.cwd), self.loaded, edits)?;
-        edits.is_blocked |= args.all_profiles && plan.remaining > 0;
         self.is_complete &= plan.unjudged.is_empty() && plan.is_editable;
-        self.fails |= report.fails || plan.remaining > 0;
+        self.fails |= report.fails;
         Ok(())
     }
 }
@@ -366,26 +372,11 @@ fn record_edit(
             ));
         }
     }
-    let errors = plan.new_errors();
-    edits.reject(&profile, errors);
     let comments = plan.lost.iter();
-    describe_existing_errors(plan.remaining, edits_children)
-        .into_iter()
-        .chain(comments.map(|comment| format!("the edit deletes the comment `{comment}`")))
+    comments
+        .map(|comment| format!("the edit deletes the comment `{comment}`"))
         .chain(report.unannounced_removal_warning())
         .chain(report.upgrade_path_warning())
+        .chain(report.failing_maintenance_warning())
         .for_each(|warning| edits.warn(warning));
-    if let Some(reason) = report.removal_blocker() {
-        edits.is_blocked = true;
-        edits.warn(format!("{name} is still needed in {profile}: {reason}"));
-        edits.add_detail(&format!(
-            "help: first {ADD_VERSION}, or apply the output of --diff"
-        ));
-    } else if report.fails && errors.is_empty() {
-        edits.warn(format!(
-            "warning: retiring {name} from {profile} makes maintenance fail for {}",
-            report.failing_shoots()
-        ));
-        edits.add_detail(&format!("help: {ADD_VERSION}"));
-    }
 }

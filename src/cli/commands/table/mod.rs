@@ -9,7 +9,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::matching::NamePattern;
 use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
@@ -62,7 +62,8 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
-        stored: StoredRole::Profiles,
+        subject: CommandSubject::Profiles,
+        needs_shoots: false,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -13,7 +13,7 @@ use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, UsesView};
 
@@ -28,7 +28,8 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
         memory_factor: memory::INDEX_FACTOR,
-        stored: StoredRole::Usage,
+        subject: CommandSubject::Profiles,
+        notes_missing_export: args.format == Default::default() && io.are_directories(&args.paths),
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };

@@ -8,7 +8,7 @@ use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io, input_errors, memory};
 use crate::gardener::merge;
 use crate::output::json;
@@ -24,7 +24,8 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
         old: &args.old,
         per_landscape: args.format == Default::default(),
         memory_factor: memory::INDEX_FACTOR,
-        stored: StoredRole::Profiles,
+        subject: CommandSubject::Profiles,
+        needs_shoots: false,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Verbs, Preview::default());

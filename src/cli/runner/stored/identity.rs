@@ -5,43 +5,19 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use crate::analysis::landscape::export::{ExportedObject, is_export};
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::deployment::{ExportSummary, OwnedObjectKey};
+use crate::base::model::object::ObjectKind;
 use crate::base::source::FileId;
 use crate::cli::exports::Precedence;
-use crate::cli::runner::LoadedInputs;
+use crate::cli::runner::{CommandSubject, LoadedInputs};
 
-/// What a command does with stored objects.
+/// What the positional paths of a command name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::cli) enum StoredRole {
-    /// Applies the manifests to them, so it gets both forms of an object.
-    Apply,
-    /// Edits profiles that the stored Shoots use.
-    Edit,
-    /// Lists the stored Shoots that use a profile.
-    Usage,
-    /// Forecasts the stored Shoots.
-    Forecast,
-    /// Shows each Shoot, from its manifest if it has one.
-    Shoots,
-    /// Lints the manifests, and lists the Shoots that use each profile.
-    Report,
-    /// Shows profiles, and needs no Shoots.
-    Profiles,
-}
-
-impl StoredRole {
-    /// Whether the stored state of a Shoot replaces its manifest. That of a profile never does.
-    fn prefers_stored_shoots(self) -> bool {
-        matches!(self, Self::Edit | Self::Usage | Self::Forecast)
-    }
-
-    /// Whether the command operates on the stored profiles if it has no others.
-    fn shows_profiles(self) -> bool {
-        matches!(self, Self::Usage | Self::Report | Self::Profiles)
-    }
-
-    fn shows_shoots(self) -> bool {
-        matches!(self, Self::Forecast | Self::Shoots)
-    }
+pub(in crate::cli::runner) enum NamedPaths {
+    /// There are none, or they include the working directory or an export.
+    Everything,
+    /// At least one directory.
+    Directories,
+    Files,
 }
 
 /// An export that has been added to the sources.
@@ -71,13 +47,13 @@ impl ManifestIndex {
         inputs.any(|input| is_export(loaded.sources.get(input.file).text().as_bytes()))
     }
 
-    pub(crate) fn new(loaded: &LoadedInputs<'_>, role: StoredRole) -> Self {
+    pub(crate) fn new(loaded: &LoadedInputs<'_>, validates_files: bool) -> Self {
         let mut index = Self::default();
         let current = loaded.current_files();
         for file in parse_files(&loaded.sources, &current) {
             let landscape = Landscape::new(std::slice::from_ref(&file));
             let keys = landscape.items.iter().map(|item| item.object.owned_key());
-            if role == StoredRole::Apply || !is_export(file.text.as_bytes()) {
+            if validates_files || !is_export(file.text.as_bytes()) {
                 keys.for_each(|key| index.files.entry(key).or_default().push(file.file));
                 continue;
             }
@@ -97,7 +73,7 @@ impl ManifestIndex {
         }
         let current: HashSet<FileId> = current.iter().map(|input| input.file).collect();
         let mut old = loaded.old.clone();
-        old.retain(|input| role == StoredRole::Apply && !current.contains(&input.file));
+        old.retain(|input| validates_files && !current.contains(&input.file));
         for item in &Landscape::new(&parse_files(&loaded.sources, &old)).items {
             index.files.entry(item.object.owned_key()).or_default();
         }
@@ -117,8 +93,8 @@ impl ManifestIndex {
             .collect()
     }
 
-    fn primary_has(&self, primary: &HashSet<FileId>, shoots: bool) -> bool {
-        let is_kind = |key: &OwnedObjectKey| key.is_shoot() == shoots;
+    fn primary_has(&self, primary: &HashSet<FileId>, kind: ObjectKind) -> bool {
+        let is_kind = |key: &OwnedObjectKey| key.kind == kind.as_str();
         let in_manifests = |(key, files): (&OwnedObjectKey, &Vec<FileId>)| {
             is_kind(key) && files.iter().any(|file| primary.contains(file))
         };
@@ -130,29 +106,35 @@ impl ManifestIndex {
     }
 
     /// Adds `exports`, which are in order of precedence, to the landscape of this index.
-    /// `names_files` says whether the command was given files rather than directories.
     pub(crate) fn add_exports(
         &self,
         loaded: &mut LoadedInputs<'_>,
         exports: &[(Precedence, &LoadedExport)],
-        role: StoredRole,
-        names_files: bool,
+        subject: CommandSubject,
+        named: NamedPaths,
     ) {
         let primary: HashSet<FileId> = loaded.primary.iter().map(|input| input.file).collect();
-        // A command that is asked about particular Shoots does not add the configured fleet.
-        let is_narrowed = role.shows_shoots()
-            && names_files
-            && self.primary_has(&primary, true)
-            && exports
-                .iter()
-                .all(|(precedence, _)| *precedence >= Precedence::LandscapeSetting)
-            && self.exports.is_empty();
-        let shows_profiles = role.shows_profiles()
-            && (loaded.selection.has_names() || !self.primary_has(&primary, false));
+        let has = |kind| self.primary_has(&primary, kind);
+        let mut inline = self.exports.iter();
+        let names_export = inline.any(|export| primary.contains(&export.shoots.file));
+        loaded.is_limited = has(ObjectKind::Shoot)
+            && !names_export
+            && match named {
+                NamedPaths::Everything => false,
+                // A directory with a CloudProfile is a whole landscape.
+                NamedPaths::Directories => !has(ObjectKind::CloudProfile),
+                NamedPaths::Files => true,
+            };
+        let has_profiles = has(ObjectKind::CloudProfile) || has(ObjectKind::NamespacedCloudProfile);
+        let shows_profiles =
+            subject == CommandSubject::Profiles && (loaded.selection.has_names() || !has_profiles);
+        let shows_shoots = subject == CommandSubject::Shoots && !loaded.is_limited;
+        let inline = self.exports.iter().map(|export| export.shoots.file.0);
+        loaded.sources.deployment_mut().stored_files.extend(inline);
         for (_, export) in exports {
             let roles = [
                 (export.profiles, shows_profiles),
-                (export.shoots, role.shows_shoots() && !is_narrowed),
+                (export.shoots, shows_shoots),
             ];
             for (input, is_primary) in roles {
                 loaded
@@ -169,6 +151,7 @@ impl ManifestIndex {
         }
 
         let mut superseded: BTreeMap<FileId, HashSet<OwnedObjectKey>> = BTreeMap::new();
+        let mut with_manifest: BTreeMap<FileId, HashSet<OwnedObjectKey>> = BTreeMap::new();
         let mut first: HashMap<&OwnedObjectKey, (Precedence, u64, FileId)> = HashMap::new();
         let inline = self.exports.iter();
         let inline = inline.map(|export| (Precedence::OtherArgument, export));
@@ -199,23 +182,22 @@ impl ManifestIndex {
                     _ => drop(first.insert(key, (precedence, *identity, file))),
                 }
                 summary.count(is_shoot, !self.contains(key));
-                match self.files.get(key).map_or(&[][..], Vec::as_slice) {
-                    _ if role == StoredRole::Apply => {}
-                    [] => {}
-                    [manifest] if is_shoot && role.prefers_stored_shoots() && !is_narrowed => {
-                        supersede(*manifest);
-                    }
-                    // An export that the command operates on does not give way to its context.
-                    manifests
-                        if primary.contains(&file)
-                            && !manifests.iter().any(|file| primary.contains(file)) => {}
-                    _ => supersede(file),
+                let manifests = self.files.get(key).map_or(&[][..], Vec::as_slice);
+                // A stored profile that the command operates on does not give way to its context.
+                let is_subject = !is_shoot
+                    && primary.contains(&file)
+                    && !manifests.iter().any(|file| primary.contains(file));
+                if !manifests.is_empty() && !is_subject {
+                    with_manifest.entry(file).or_default().insert(key.clone());
                 }
             }
             loaded.sources.deployment_mut().exports.push(summary);
         }
         for (file, keys) in superseded {
             loaded.sources.supersede(file, keys);
+        }
+        for (file, keys) in with_manifest {
+            loaded.sources.link_manifests(file, keys);
         }
     }
 

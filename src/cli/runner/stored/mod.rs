@@ -12,10 +12,10 @@ use crate::base::config::file::{ManifestSource, NAME};
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence};
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
-use crate::cli::runner::{LoadedInputs, require_one_landscape};
+use crate::cli::runner::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::cli::{CliError, CliResult, Io, inputs};
 
-pub(in crate::cli) use identity::StoredRole;
+pub(super) use identity::NamedPaths;
 
 use identity::ManifestIndex;
 use source::ExportSource;
@@ -24,17 +24,16 @@ use source::ExportSource;
 const EXPORT_COMMAND: &str = "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml";
 
 /// Reads each export once, and adds its objects to the landscapes that it applies to.
-///
-/// `names_files` says whether the command was given files rather than directories.
 pub(super) fn load_stored_objects(
     reader: &InputReader<'_>,
     landscapes: &mut [LoadedInputs<'_>],
-    (role, names_files): (StoredRole, bool),
+    command: &InputRequest<'_>,
+    named: NamedPaths,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
     let requests = &reader.exports().requests;
     let finds_export =
-        || role != StoredRole::Apply && landscapes.iter().any(ManifestIndex::finds_export);
+        || !command.validates_files && landscapes.iter().any(ManifestIndex::finds_export);
     if requests.is_empty() && !finds_export() {
         return Ok(());
     }
@@ -45,9 +44,9 @@ pub(super) fn load_stored_objects(
         .collect();
     let indexes: Vec<ManifestIndex> = landscapes
         .iter()
-        .map(|loaded| ManifestIndex::new(loaded, role))
+        .map(|loaded| ManifestIndex::new(loaded, command.validates_files))
         .collect();
-    let mut source = ExportSource::new(reader, &indexes, role != StoredRole::Profiles);
+    let mut source = ExportSource::new(reader, &indexes, command.needs_shoots);
     let mut selected = Vec::new();
     for name in &names {
         let mut exports: Vec<&ExportRequest> = Vec::new();
@@ -61,7 +60,7 @@ pub(super) fn load_stored_objects(
             if let Some(message) = describe_missing_setting(request, &io.cwd) {
                 if has(Precedence::StoredFlag) {
                     continue;
-                } else if role != StoredRole::Profiles {
+                } else if command.needs_shoots {
                     return Err(CliError::input(message));
                 }
                 io.complain(&format!("warning: {message}"));
@@ -74,7 +73,7 @@ pub(super) fn load_stored_objects(
     for ((loaded, index), exports) in landscapes.iter_mut().zip(&indexes).zip(selected) {
         let exports = exports.iter();
         let exports: Vec<_> = exports.map(|(rank, export)| (*rank, &**export)).collect();
-        index.add_exports(loaded, &exports, role, names_files);
+        index.add_exports(loaded, &exports, command.subject, named);
         let summaries = loaded.sources.deployment().exports.iter();
         let stored: usize = summaries.map(|export| export.shoots_without_manifest).sum();
         loaded.coverage = Some(Coverage::new(

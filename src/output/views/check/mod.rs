@@ -14,6 +14,7 @@ use crate::output::views::diff::{
 };
 
 pub(crate) use json::CheckJson;
+pub(crate) use summary::{describe_failure, describe_pass};
 
 /// Collects the results of all landscapes.
 #[derive(Default)]

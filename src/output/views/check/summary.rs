@@ -13,9 +13,9 @@ impl CheckReport {
         let summary = &self.summary;
         let (status, headline) = match summary.verdict() {
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => {
-                (ReportStatus::Failed, describe_failure(summary))
+                (ReportStatus::Failed, describe_failure("Failed", summary))
             }
-            verdict => (verdict.into(), describe_pass(summary)),
+            verdict => (verdict.into(), describe_pass("Passed", summary)),
         };
         ChangeReport {
             command: "cpcap check",
@@ -77,7 +77,8 @@ impl CheckReport {
     }
 }
 
-fn describe_failure(summary: &Summary) -> String {
+/// Continues `lead` with what fails the check.
+pub(crate) fn describe_failure(lead: &str, summary: &Summary) -> String {
     let count = |category| summary.failing(category);
     let shoots = format!(" to {}", pluralize(summary.shoots_at_risk, "running Shoot"));
     let failures = describe_counts(&[
@@ -89,10 +90,11 @@ fn describe_failure(summary: &Summary) -> String {
             " that could not be checked",
         ),
     ]);
-    format!("Failed: {}", failures.unwrap_or_default())
+    format!("{lead}: {}", failures.unwrap_or_default())
 }
 
-fn describe_pass(summary: &Summary) -> String {
+/// Continues `lead` with the caveats of a check that passes.
+pub(crate) fn describe_pass(lead: &str, summary: &Summary) -> String {
     let caveats = describe_counts(&[
         (summary.count(Category::Accepted), "accepted risk", ""),
         (summary.count(Category::Policy), "policy change", ""),
@@ -108,14 +110,14 @@ fn describe_pass(summary: &Summary) -> String {
         .chain(describe_unanalyzed(summary))
         .collect();
     let mut headline = match caveats {
-        Some(caveats) => format!("Passed with {caveats}"),
-        None if !effects.is_empty() => "Passed".to_owned(),
-        None if !gaps.is_empty() => "Passed: no new errors".to_owned(),
-        None if summary.changed_objects == 0 => "Passed: no Gardener object changed".to_owned(),
+        Some(caveats) => format!("{lead} with {caveats}"),
+        None if !effects.is_empty() => lead.to_owned(),
+        None if !gaps.is_empty() => format!("{lead}: no new errors"),
+        None if summary.changed_objects == 0 => format!("{lead}: no Gardener object changed"),
         None if summary.lacks_shoots => {
-            "Passed: no new errors; there were no Shoots to check".to_owned()
+            format!("{lead}: no new errors; there were no Shoots to check")
         }
-        None => "Passed: no new errors, and no Shoot in the input is at risk".to_owned(),
+        None => format!("{lead}: no new errors, and no Shoot in the input is at risk"),
     };
     if !effects.is_empty() {
         headline += &format!(", but the change {}", join_with_and(&effects));

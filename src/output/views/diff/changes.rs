@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use super::DiffReport;
 use super::released::copy_objects;
-use super::{ChangeReport, DiffReport};
 use crate::base::source::Sources;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{Comparison, Diff};
@@ -31,14 +31,6 @@ impl<'a> EditEffects<'a> {
             assessment: Some(assessment),
             ..Self::new(&assessment.comparison.diff, sources)
         }
-    }
-
-    pub(crate) fn report(&self) -> ChangeReport {
-        self.with_assessment(|assessment| ChangeReport {
-            // The editing commands state their coverage themselves.
-            coverage: Vec::new(),
-            ..ChangeReport::from_assessment(assessment, self.sources, false)
-        })
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {

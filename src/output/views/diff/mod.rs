@@ -36,8 +36,6 @@ pub(crate) use summary::{describe_effects, describe_unanalyzed};
 pub(crate) struct ReportExtent {
     /// The maximum number of entries per section.
     pub max_impacts: usize,
-    /// Omit the verdict and findings, for commands that print their own.
-    pub only_impacts: bool,
 }
 
 // Names from earlier releases.

@@ -8,23 +8,14 @@ impl ChangeReport {
     /// Renders the report. `--quiet` drops the verdict and the totals.
     pub(crate) fn document(&self, extent: ReportExtent) -> Document {
         let mut out = Document::default();
-        let mut sections = self.sections();
-        if extent.only_impacts {
-            sections.retain(|(section, _)| {
-                matches!(
-                    section,
-                    Category::Risk | Category::Accepted | Category::Nodes | Category::Routine
-                )
-            });
-        } else {
-            out.remark(|out| {
-                let headline = format!("{} {}", self.status.symbol(), self.headline);
-                out.line([StyledText::new(headline, status_style(self.status).bold())]);
-                if !sections.is_empty() {
-                    out.blank();
-                }
-            });
-        }
+        let sections = self.sections();
+        out.remark(|out| {
+            let headline = format!("{} {}", self.status.symbol(), self.headline);
+            out.line([StyledText::new(headline, status_style(self.status).bold())]);
+            if !sections.is_empty() {
+                out.blank();
+            }
+        });
         for (section, entries) in sections {
             write_section(section, &entries, extent.max_impacts, &mut out);
         }
@@ -34,7 +25,7 @@ impl ChangeReport {
                 out.blank();
             });
         }
-        for line in self.closing_lines().filter(|_| !extent.only_impacts) {
+        for line in self.closing_lines() {
             out.remark(|out| out.line([line.as_str()]));
         }
         out

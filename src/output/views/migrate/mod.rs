@@ -7,14 +7,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::pluralize;
-use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, Category};
 use crate::ops::migrate::{
     ArtifactDifference, MigrationFailure, MigrationPlan, MigrationStep, MigrationVerification,
     ProfileMigration,
 };
-use crate::output::Document;
-use crate::output::views::diff::{EditEffects, ReportExtent};
 
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
@@ -236,18 +232,6 @@ pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> Mig
         pools: plan.pools.as_ref().map(PoolsReport::new),
         refused: plan.refused.iter().map(rejected).collect(),
     }
-}
-
-/// Lists the risks of a migration for the Shoots in the input.
-pub(crate) fn render_risks(assessment: &Assessment<'_>, sources: &Sources) -> Document {
-    let mut report = EditEffects::from_assessment(assessment, sources).report();
-    report
-        .entries
-        .retain(|entry| entry.section == Category::Risk);
-    report.document(ReportExtent {
-        max_impacts: MAX_LISTED,
-        only_impacts: true,
-    })
 }
 
 /// Describes one profile's migration as text.

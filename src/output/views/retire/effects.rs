@@ -45,16 +45,14 @@ impl RetireReport<'_> {
         }
     }
 
-    /// Names the Shoots whose maintenance fails at some point of the plan.
-    pub(crate) fn failing_shoots(&self) -> String {
+    /// Warns about failing maintenance that is not due to the next edit, or that the policy accepts.
+    pub(crate) fn failing_maintenance_warning(&self) -> Option<String> {
         let mut names = self.failing_users();
-        names.extend_from_slice(&self.lost);
-        names.sort();
-        names.dedup();
-        if names.is_empty() {
-            return "any Shoot that is left without an upgrade path".to_owned();
-        }
-        list_names(&names)
+        names.retain(|name| !self.failing_shoots.contains(name));
+        (!names.is_empty()).then(|| {
+            let (version, shoots) = (self.name, list_names(&names));
+            format!("warning: maintenance fails to update {shoots} from {version}")
+        })
     }
 
     /// States the evidence for removing a version that Shoot owners may still rely on.
@@ -110,12 +108,12 @@ impl RetireReport<'_> {
     }
 
     /// Returns the reason for withholding a removal that the API server would accept.
-    pub(crate) fn removal_blocker(&self) -> Option<String> {
+    pub(super) fn removal_blocker(&self) -> Option<String> {
         let is_due = self.removal.is_some() || self.children_removal.is_some();
-        (is_due && !self.lost.is_empty()).then(|| {
+        (is_due && !self.failing_shoots.is_empty()).then(|| {
             format!(
                 "removing it would make maintenance fail for {}",
-                list_names(&self.lost)
+                list_names(&self.failing_shoots)
             )
         })
     }

@@ -20,7 +20,7 @@ use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
 use crate::ops::retire::{
     Retirement, RetirementDetails, RetirementForecast, RetirementShoot, RetirementState,
 };
-use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
+use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
 
 pub(crate) use notifications::Notifications;
@@ -32,9 +32,7 @@ pub const SCHEMA_VERSION: u32 = 1;
 const MAX_NAMES: usize = 8;
 const MAX_UNREADABLE_FIELDS: usize = 3;
 /// The remedy for a missing upgrade path.
-pub(crate) const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
-/// The maximum number of impacts shown for an edit.
-pub(super) const MAX_IMPACTS: usize = 50;
+const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
 
 codes!(RetirementState {
     Self::Announce => "announce",
@@ -121,9 +119,12 @@ pub struct RetireReport<'a> {
     pub fails: bool,
     /// The Shoots on lower versions that have no upgrade path once the entry is removed.
     pub lost_upgrade_paths: Vec<String>,
-    /// The Shoots on other versions whose maintenance fails after the next edit.
+    /// The Shoots whose maintenance fails because of the next edit.
     #[serde(skip)]
-    lost: Vec<String>,
+    failing_shoots: Vec<String>,
+    /// Whether the next edit is not written by default.
+    #[serde(skip)]
+    needs_force: bool,
     /// The number of Shoots in the input that use the profile.
     #[serde(skip)]
     profile_shoots: usize,
@@ -220,15 +221,7 @@ pub struct RetirementEditJson<'a> {
 
 impl RetirementEditJson<'_> {
     /// Explains why the edit cannot be applied.
-    fn explain_obstacles(&self, step: RetirementAction, is_last: bool, out: &mut Document) {
-        for error in self.errors {
-            out.wrapped(3, format!("The API server would reject this edit: {error}"));
-        }
-        if let Some(rejection) =
-            describe_existing_errors(self.remaining, step == RetirementAction::Children)
-        {
-            out.wrapped(3, capitalize(&rejection));
-        }
+    fn explain_obstacles(&self, is_last: bool, out: &mut Document) {
         if !self.possible {
             let note = if is_last {
                 ""
@@ -316,7 +309,8 @@ impl<'a> RetireReport<'a> {
             stuck: &plan.stuck,
             fails: forecast.fails,
             lost_upgrade_paths: details.lost_upgrade_paths.clone(),
-            lost: details.failing_shoots.clone(),
+            failing_shoots: details.failing_shoots.clone(),
+            needs_force: details.needs_force,
             profile_shoots: details.profile_shoots,
             is_unannounced_removal: details.is_unannounced_removal,
             diff: changes.map(EditEffects::json),
@@ -330,12 +324,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Renders the report as a document. Without `list_shoots`, the table of Shoots is omitted.
-    pub(crate) fn document(
-        &self,
-        plan: &Retirement<'_>,
-        changes: Option<&EditEffects<'_>>,
-        list_shoots: bool,
-    ) -> Document {
+    pub(crate) fn document(&self, plan: &Retirement<'_>, list_shoots: bool) -> Document {
         let mut out = Document::default();
         out.heading(format!(
             "{} of {} ({}:{})",
@@ -364,20 +353,13 @@ impl<'a> RetireReport<'a> {
                 }));
                 if let Some(edit) = self.next_edit(step.code) {
                     let is_last = index + 1 == self.steps.len();
-                    edit.explain_obstacles(step.code, is_last, out);
+                    edit.explain_obstacles(is_last, out);
                 }
             });
         }
         out.blank();
         if list_shoots && !self.shoots.is_empty() {
             out.push(DocumentBlock::Table(self.shoot_table()));
-        }
-        if let Some(changes) = changes.filter(|_| plan.has_side_effects()) {
-            out.wrapped(0, "Impact of this edit:");
-            out.append(changes.report().document(ReportExtent {
-                max_impacts: MAX_IMPACTS,
-                only_impacts: true,
-            }));
         }
         for caveat in self.caveats(plan) {
             out.wrapped(0, caveat);
@@ -477,22 +459,6 @@ impl<'a> RetireReport<'a> {
             RetirementAction::Wait | RetirementAction::Move => None,
         }
     }
-}
-
-/// Explains that existing errors get the edit rejected.
-pub(crate) fn describe_existing_errors(remaining: usize, is_of_children: bool) -> Option<String> {
-    let subject = if is_of_children {
-        "these NamespacedCloudProfiles already have"
-    } else {
-        "the profile already has"
-    };
-    (remaining > 0).then(|| {
-        format!(
-            "{subject} {}, so the API server would reject this edit; run `cpcap lint` to see {}.",
-            pluralize(remaining, "error"),
-            if remaining == 1 { "it" } else { "them" },
-        )
-    })
 }
 
 /// Capitalises the first letter.

@@ -119,8 +119,7 @@ impl RetireReport<'_> {
     /// Mentions `--write` if it would apply this step.
     fn mention_write(&self, step: RetirementAction) -> &'static str {
         match self.next_edit(step) {
-            Some(_) if self.removal_blocker().is_some() => "",
-            Some(edit) if edit.possible && edit.errors.is_empty() => " `--write` makes this edit.",
+            Some(edit) if edit.possible && !self.needs_force => " `--write` makes this edit.",
             _ => "",
         }
     }

@@ -156,8 +156,9 @@ fn reports_unverified_shoots() {
     assert!(stderr.contains("1 Shoot could not be verified"), "{stderr}");
     assert!(!stderr.contains("worker pool"), "{stderr}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
-    let line = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n";
-    assert_eq!(ran.stderr, line);
+    let start = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n\
+                 cpcap: `cpcap check` would fail: ";
+    assert!(ran.stderr.starts_with(start), "{}", ran.stderr);
 }
 
 /// This applies even if the pool was previously rejected in new Shoots.

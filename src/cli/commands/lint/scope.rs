@@ -1,0 +1,38 @@
+//! Limits the findings to the Shoots that the paths name.
+
+use std::collections::HashSet;
+
+use crate::analysis::Manifests;
+use crate::analysis::landscape::parse_files;
+use crate::base::model::object::ObjectKind;
+use crate::check::lint::LintOutcome;
+use crate::cli::runner::LoadedInputs;
+
+/// Removes the findings about Shoots that are neither named nor users of a named profile.
+pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, loaded: &LoadedInputs<'_>) {
+    if !loaded.is_limited || outcome.findings.is_empty() {
+        return;
+    }
+    let sources = &loaded.sources;
+    let (input, context) = (
+        parse_files(sources, &loaded.primary),
+        parse_files(sources, &loaded.context),
+    );
+    let manifests = Manifests::new(&input, &context);
+    let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
+    let uses = snapshot.uses_as_written();
+    let profiles = uses.profiles.iter().filter(|profile| profile.asked);
+    let users = profiles.flat_map(|profile| &profile.shoots);
+    let shoots: HashSet<String> = users
+        .map(|user| user.item)
+        .chain(&snapshot.input.items)
+        .filter(|item| item.object.kind == ObjectKind::Shoot)
+        .map(|item| item.subject().qualified())
+        .collect();
+    outcome.findings.retain(|finding| {
+        finding.subject.kind() != ObjectKind::Shoot.as_str()
+            || shoots.contains(&finding.subject.qualified())
+            || input.iter().any(|file| file.file == finding.place.file)
+    });
+    outcome.recount();
+}

@@ -1,0 +1,148 @@
+//! Runs `check` on the pending edits of a landscape, and prints its result.
+
+use super::{EditCommand, PendingEdits, ReportFormat, landscape_policy};
+use crate::base::config::Settings;
+use crate::base::source::Sources;
+use crate::cli::runner::LoadedInputs;
+use crate::cli::settings::args::SettingsArgs;
+use crate::cli::{Exit, Io, settings};
+use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest};
+use crate::output::runner_commands::escape_runner_commands;
+use crate::output::views::edit_review::{ACCEPT_HELP, EditReview};
+use crate::output::{Document, TerminalOptions};
+
+/// The indentation of the lines below a message on stderr.
+const DETAIL_INDENT: usize = 2;
+
+impl EditCommand {
+    /// Adds the result of `check` to the output, and blocks an unsafe edit unless it is forced.
+    pub(super) fn review(
+        &self,
+        loaded: &LoadedInputs<'_>,
+        edits: &mut PendingEdits,
+        io: &Io<'_>,
+    ) -> Exit {
+        if edits.descriptions.is_empty() {
+            return Exit::Success;
+        }
+        let check = |revision| self.check(loaded, edits, revision, io);
+        let (mut review, mut obstacle) = check(&edits.sources);
+        // Blank image references are expected, so the decision is about the completed edit.
+        if let Some((completed, remaining)) = edits.completed.as_ref().map(check) {
+            obstacle = remaining;
+            match obstacle {
+                None => review.blame_blank_references(),
+                Some(_) if self.force => {}
+                Some(_) => review = completed,
+            }
+        }
+        let mut hints = std::mem::take(&mut edits.hints);
+        if let Some(obstacle) = obstacle.filter(|_| !self.force) {
+            edits.is_blocked = true;
+            review.accept_entries.clear();
+            hints.push(describe_obstacle(obstacle).to_owned());
+        }
+        hints.extend((!review.accept_entries.is_empty()).then(|| ACCEPT_HELP.to_owned()));
+        if self.is_preview() && self.format != ReportFormat::Data {
+            let text = self.render_review(&review, &hints, io);
+            if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
+                *last = format!("{}\n\n{text}", last.trim_end());
+            }
+        } else if review.is_notable() || obstacle.is_some() {
+            add_warnings(&review, &hints, edits, io);
+        }
+        Exit::from_findings(obstacle.is_some())
+    }
+
+    /// Checks the edited files of `revision` with the rules and the policy of the configuration.
+    fn check(
+        &self,
+        loaded: &LoadedInputs<'_>,
+        edits: &PendingEdits,
+        revision: &Sources,
+        io: &Io<'_>,
+    ) -> (EditReview, Option<EditObstacle>) {
+        let files = edits.descriptions.keys();
+        let texts = files.map(|file| (*file, revision.get(*file).text()));
+        let mut edited = EditedFiles::new(&loaded.sources, texts);
+        let mut inputs = loaded.current_files();
+        inputs.extend(edited.copies.values());
+        let (config, flags) = (loaded.reader.config(), SettingsArgs::default());
+        settings::mark_create_only(config, &inputs, &mut edited.sources);
+        let settings = Settings {
+            choice: settings::build_rule_selection(
+                &flags,
+                config,
+                &inputs,
+                &edited.sources,
+                &io.cwd,
+            ),
+            level: settings::minimum_severity(&flags, config),
+            silences: true,
+            ..loaded.settings.clone()
+        };
+        let request = ReviewRequest {
+            manifests: &loaded.primary,
+            context: &loaded.context,
+            settings: &settings,
+            deny: settings::failing_severity(&flags, config),
+            policy: landscape_policy(loaded),
+            may_need_server_side: self.may_need_server_side,
+        };
+        edited.review(request, |assessment| {
+            EditReview::new(assessment, &edited.sources, &self.purpose)
+        })
+    }
+
+    /// Renders the review as the last part of a report on stdout.
+    fn render_review(&self, review: &EditReview, hints: &[String], io: &Io<'_>) -> String {
+        let mut document = Document::default();
+        if review.fails || !self.display.quiet {
+            document.wrapped(0, format!("{}.", review.headline));
+            document.blank();
+        }
+        document.append(review.details(true));
+        for hint in hints {
+            document.wrapped(0, hint.as_str());
+        }
+        // The entries are not wrapped or escaped, so that they can be pasted.
+        let lines = review.accept_entries.iter();
+        let entries = escape_runner_commands(lines.flat_map(|line| [line, "\n"]).collect());
+        let text = match self.format {
+            ReportFormat::Markdown if entries.is_empty() => document.markdown(),
+            ReportFormat::Markdown => format!("{}\n```yaml\n{entries}```", document.markdown()),
+            _ => io.render(document, false, self.display.color) + &entries,
+        };
+        match text.trim_end() {
+            "" => String::new(),
+            text => format!("{text}\n"),
+        }
+    }
+}
+
+fn add_warnings(review: &EditReview, hints: &[String], edits: &mut PendingEdits, io: &Io<'_>) {
+    edits.warn(review.headline.clone());
+    let options = TerminalOptions {
+        width: io.columns() - DETAIL_INDENT,
+        ..io.render_options(false)
+    };
+    let details = review.details(false).text(options);
+    let others = hints.iter().chain(&review.accept_entries);
+    for line in details.lines().chain(others.map(String::as_str)) {
+        if !line.is_empty() {
+            edits.add_detail(line);
+        }
+    }
+}
+
+fn describe_obstacle(obstacle: EditObstacle) -> &'static str {
+    match obstacle {
+        EditObstacle::Rejected => {
+            "help: the API server would reject this edit, so --write requires --force"
+        }
+        EditObstacle::NewError => "help: this edit causes an error, so --write requires --force",
+        EditObstacle::BreaksMaintenance => {
+            "help: this edit breaks maintenance, so --write requires --force"
+        }
+    }
+}

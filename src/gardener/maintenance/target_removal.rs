@@ -1,0 +1,68 @@
+//! Determines whether a version is the only target of a forced update.
+
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::{Cluster, Maintenance};
+use crate::gardener::matching::Matcher;
+
+/// Forced updates with and without one version of a profile.
+pub(crate) struct TargetRemoval<'m, 'a, 't> {
+    before: Maintenance<'m, 'a, 't>,
+    after: Maintenance<'m, 'a, 't>,
+    version: String,
+}
+
+impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
+    /// `image` is `None` for a Kubernetes version.
+    pub(crate) fn new(matcher: &'m Matcher<'a, 't>, image: Option<&str>, version: &str) -> Self {
+        let forcing = || Maintenance {
+            forces_updates: true,
+            ..Maintenance::new(matcher)
+        };
+        // A version without a number is never a candidate.
+        let mut after = forcing();
+        let kubernetes = matcher.profile().kubernetes_versions.iter();
+        for (listed, number) in kubernetes.zip(&mut after.kubernetes_numbers) {
+            if image.is_none() && *listed.version == version {
+                *number = None;
+            }
+        }
+        for (listed, number) in matcher.versions().iter().zip(&mut after.numbers) {
+            if image == Some(*listed.image.name) && *listed.version.version() == version {
+                *number = None;
+            }
+        }
+        Self {
+            before: forcing(),
+            after,
+            version: version.to_owned(),
+        }
+    }
+
+    /// Whether the removal leaves one of the cluster's versions without a target when it expires,
+    /// or interrupts the way to a later Kubernetes version.
+    pub(crate) fn strands(&self, cluster: &Cluster<'t>, now: Time) -> bool {
+        let before = self.before.plan(cluster, now);
+        let after = self.after.plan(cluster, now);
+        let mut outcomes = before.outcomes().zip(after.outcomes());
+        let last = find_last_kubernetes(&self.before, cluster.kubernetes, now);
+        outcomes.any(|(before, after)| after.fails() && !before.fails())
+            || last != self.version
+                && last != find_last_kubernetes(&self.after, cluster.kubernetes, now)
+    }
+}
+
+/// Returns the version that repeated updates end at.
+fn find_last_kubernetes<'t>(
+    maintenance: &Maintenance<'_, '_, 't>,
+    version: &'t str,
+    now: Time,
+) -> &'t str {
+    let update = |version: &&'t str| {
+        let step = maintenance.plan_kubernetes(version, false, now);
+        step.outcome.moves().map(|update| update.to)
+    };
+    std::iter::successors(Some(version), update)
+        .take(maintenance.kubernetes_numbers.len() + 1)
+        .last()
+        .unwrap_or(version)
+}

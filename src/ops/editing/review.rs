@@ -1,0 +1,131 @@
+//! Checks an edit as a second revision, and decides whether it is safe to write.
+
+use std::collections::{BTreeSet, HashSet};
+
+use super::EditedFiles;
+use crate::analysis::impact::AffectedPool;
+use crate::analysis::landscape::{InputFile, parse_files};
+use crate::base::config::Settings;
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::{Finding, Severity};
+use crate::base::model::object::qualified_name;
+use crate::check::rules::size::client_side_apply;
+use crate::ops::assessment::{Assessment, Category, ItemContent, LandscapePolicy};
+use crate::ops::check::{CheckRequest, check_change};
+use crate::ops::diff::ChangeState;
+
+/// The landscape before an edit, and the settings that `check` would use for it.
+#[derive(Clone, Copy)]
+pub(crate) struct ReviewRequest<'a> {
+    pub manifests: &'a [InputFile],
+    pub context: &'a [InputFile],
+    pub settings: &'a Settings,
+    /// The lowest severity at which a new finding fails the check.
+    pub deny: Severity,
+    pub policy: LandscapePolicy<'a>,
+    /// Whether the edit may outgrow client-side apply. Server-side apply still accepts it.
+    pub may_need_server_side: bool,
+}
+
+/// Why an edit is not written by default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EditObstacle {
+    /// The API server rejects an edited object.
+    Rejected,
+    /// The edit causes another error.
+    NewError,
+    BreaksMaintenance,
+}
+
+impl EditedFiles {
+    /// Runs `check` on the edit. The assessment borrows temporary data, so it is passed to `report`.
+    pub(crate) fn review<T>(
+        &self,
+        request: ReviewRequest<'_>,
+        report: impl FnOnce(&Assessment<'_>) -> T,
+    ) -> (T, Option<EditObstacle>) {
+        let (sources, settings) = (&self.sources, request.settings);
+        let inputs = [request.manifests, request.context].concat();
+        let mut others: HashSet<u32> = request.context.iter().map(|input| input.file.0).collect();
+        others.extend(&sources.deployment().stored_files);
+        let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs.iter().partition(|input| {
+            self.copies.contains_key(&input.file) || !others.contains(&input.file.0)
+        });
+        let edit = |input: &InputFile| *self.copies.get(&input.file).unwrap_or(input);
+        let check = CheckRequest {
+            sources,
+            old: &old,
+            new: &old.iter().map(edit).collect::<Vec<_>>(),
+            context: &context,
+            settings,
+            base_gates: settings.gates,
+            deny: request.deny,
+        };
+        check_change(check, |comparison, lint| {
+            let assessment = lint.assess(comparison, request.policy);
+            let is_obstacle = |error: &Finding| {
+                !request.may_need_server_side || error.rule != client_side_apply::RULE.name
+            };
+            // `check` also fails on errors that the edit has no part in, such as a Shoot's drift.
+            let causes_errors = || {
+                let new_errors = || self.new_errors(&parse_files(sources, &inputs), settings);
+                assessment.summary.count(Category::Error) > 0
+                    && new_errors().iter().any(is_obstacle)
+            };
+            let obstacle = if find_rejections(&assessment).any(is_obstacle) {
+                Some(EditObstacle::Rejected)
+            } else if causes_errors() {
+                Some(EditObstacle::NewError)
+            } else {
+                let shoots = find_broken_maintenance(&assessment).unwrap_or_default();
+                (!shoots.is_empty()).then_some(EditObstacle::BreaksMaintenance)
+            };
+            (report(&assessment), obstacle)
+        })
+    }
+}
+
+/// Returns the reasons why the API server rejects the edited objects, including existing errors.
+pub(crate) fn find_rejections<'a>(
+    assessment: &Assessment<'a>,
+) -> impl Iterator<Item = &'a Finding> + use<'a> {
+    let diff = &assessment.comparison.diff;
+    let objects = diff.objects.iter();
+    let edited: Vec<_> = objects
+        .filter(|object| object.state == ChangeState::Changed)
+        .map(|object| object.item.subject())
+        .collect();
+    diff.refused.iter().filter(move |error| {
+        edited.iter().any(|subject| {
+            error.subject.kind == subject.kind && error.subject.qualified() == subject.qualified()
+        })
+    })
+}
+
+/// Returns the Shoots whose maintenance no longer succeeds, unless the policy accepts that. The set
+/// is empty if the affected Shoots are not in the input, and `None` if there is no such risk.
+pub(crate) fn find_broken_maintenance(assessment: &Assessment<'_>) -> Option<BTreeSet<String>> {
+    let name = |pool: &AffectedPool<'_>| qualified_name(pool.namespace, pool.shoot);
+    let mut shoots = None;
+    for item in &assessment.items {
+        if let (Category::Risk, ItemContent::Risk(risk)) = (item.category, &item.content)
+            && breaks_maintenance(risk.kind)
+        {
+            let names = risk.pools.iter().map(name);
+            shoots.get_or_insert_with(BTreeSet::new).extend(names);
+        }
+    }
+    shoots
+}
+
+/// Whether a window is rejected, finds no target, or leaves a pool without a usable image.
+fn breaks_maintenance(kind: RiskKind) -> bool {
+    matches!(
+        kind,
+        RiskKind::UpdatesBlocked
+            | RiskKind::NoArtifact
+            | RiskKind::WrongArchitecture
+            | RiskKind::MaintenanceFails
+            | RiskKind::NoUpgradePath
+    )
+}

@@ -1,0 +1,141 @@
+//! Renders what `cpcap check` will report for an edit.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::config::risk::RiskKind;
+use crate::base::model::object::qualified_name;
+use crate::base::model::time::{SECONDS_PER_DAY, Time};
+use crate::base::sanitize::escape_line;
+use crate::base::source::Sources;
+use crate::ops::assessment::{Assessment, Category, ItemContent};
+use crate::output::Document;
+use crate::output::views::check::{describe_failure, describe_pass};
+use crate::output::views::diff::{ChangeReport, ReportExtent};
+
+/// Introduces [`EditReview::accept_entries`].
+pub(crate) const ACCEPT_HELP: &str =
+    "help: if this is intended, add to the list `check.accept` in .cpcap.yaml:";
+
+/// How long a proposed `accept` entry is valid: enough to merge the edit.
+const ACCEPT_DAYS: i64 = 30;
+/// Above this number, a proposed entry names namespaces instead of Shoots.
+const MAX_ACCEPTED_NAMES: usize = 20;
+
+/// The result of `cpcap check` for an edit.
+pub(crate) struct EditReview {
+    pub fails: bool,
+    /// The verdict as one sentence.
+    pub headline: String,
+    /// The YAML list items that accept the failing risks. Empty if there are errors to fix first.
+    pub accept_entries: Vec<String>,
+    report: ChangeReport,
+}
+
+impl EditReview {
+    /// `reason` describes the edit in the proposed `accept` entries.
+    pub(crate) fn new(assessment: &Assessment<'_>, sources: &Sources, reason: &str) -> Self {
+        let summary = &assessment.summary;
+        let fails = summary.exit_code() != 0;
+        Self {
+            fails,
+            headline: match fails {
+                true => describe_failure("`cpcap check` would fail", summary),
+                false => describe_pass("`cpcap check` would pass", summary),
+            },
+            accept_entries: match summary.count(Category::Error) {
+                0 => propose_accept_entries(assessment, reason),
+                _ => Vec::new(),
+            },
+            report: ChangeReport::from_assessment(assessment, sources, false),
+        }
+    }
+
+    /// Leaves out the errors, for an edit whose blank image references are listed separately.
+    pub(crate) fn blame_blank_references(&mut self) {
+        let entries = &mut self.report.entries;
+        entries.retain(|entry| entry.section != Category::Error);
+        self.accept_entries.clear();
+        if self.fails {
+            "`cpcap check` would fail while the image references are blank"
+                .clone_into(&mut self.headline);
+        }
+    }
+
+    /// Whether the check fails or reports a risk.
+    pub(crate) fn is_notable(&self) -> bool {
+        let mut entries = self.report.entries.iter();
+        self.fails || entries.any(|entry| is_problem(entry.section))
+    }
+
+    /// Renders the errors, risks and unknowns, and with `lists_changes` the other effects too.
+    pub(crate) fn details(&self, lists_changes: bool) -> Document {
+        let mut report = self.report.clone();
+        report.entries.retain(|entry| {
+            is_problem(entry.section)
+                || lists_changes
+                    && matches!(
+                        entry.section,
+                        Category::Nodes
+                            | Category::Advice
+                            | Category::Unanalyzed
+                            | Category::Routine
+                    )
+        });
+        let extent = ReportExtent {
+            max_impacts: usize::MAX,
+        };
+        report.document(extent).quiet(true)
+    }
+}
+
+fn is_problem(section: Category) -> bool {
+    matches!(
+        section,
+        Category::Error | Category::Risk | Category::Unknown | Category::Accepted
+    )
+}
+
+fn propose_accept_entries(assessment: &Assessment<'_>, reason: &str) -> Vec<String> {
+    let mut shoots: BTreeMap<RiskKind, BTreeSet<(&str, &str)>> = BTreeMap::new();
+    for item in assessment.items.iter().filter(|item| item.fails) {
+        let (kind, pools) = match &item.content {
+            ItemContent::Risk(risk) => (risk.kind, &risk.pools),
+            ItemContent::NodeRisk(node) => (node.risk.kind(), &node.pools),
+            _ => continue,
+        };
+        let names = pools.iter().map(|pool| (pool.namespace, pool.shoot));
+        shoots.entry(kind).or_default().extend(names);
+    }
+    let policy = assessment.policy;
+    let until = Time::from_unix(policy.now.unix() + ACCEPT_DAYS * SECONDS_PER_DAY);
+    let format_entry = |(kind, shoots): (RiskKind, BTreeSet<(&str, &str)>)| {
+        let mut fields = vec![format!("risk: {}", kind.code())];
+        let landscape = policy.landscape.map(format_scalar);
+        fields.extend(landscape.map(|name| format!("landscape: {name}")));
+        fields.extend(format_patterns(&shoots).map(|list| format!("shoots: [{list}]")));
+        fields.push(format!("until: {}", until.date()));
+        fields.push(format!("reason: {}", format_scalar(reason)));
+        format!("- {{{}}}", fields.join(", "))
+    };
+    shoots.into_iter().map(format_entry).collect()
+}
+
+/// Lists the Shoots, or else their namespaces. Returns `None` if even those are too many.
+fn format_patterns(shoots: &BTreeSet<(&str, &str)>) -> Option<String> {
+    let is_short = shoots.len() <= MAX_ACCEPTED_NAMES;
+    let patterns: BTreeSet<String> = shoots
+        .iter()
+        .map(|(namespace, name)| qualified_name(namespace, if is_short { name } else { "*" }))
+        .map(|pattern| format_scalar(&pattern))
+        .collect();
+    (patterns.len() <= MAX_ACCEPTED_NAMES).then(|| Vec::from_iter(patterns).join(", "))
+}
+
+/// Formats a string for a YAML flow collection.
+fn format_scalar(text: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || " ./-*".contains(c);
+    if text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.chars().all(is_plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", escape_line(text).replace('\'', "''"))
+}

@@ -1,0 +1,55 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: demo}
+spec:
+  type: local
+  kubernetes:
+    versions:
+    - {version: 1.34.1}
+    - {version: 1.33.4}
+    - {version: 1.32.9}
+  machineImages:
+  - name: linux
+    updateStrategy: major
+    versions:
+    - {version: 1.0.0}
+  machineTypes:
+  - {name: small, cpu: "2", gpu: "0", memory: 8Gi}
+  - {name: large, cpu: "4", gpu: "0", memory: 16Gi}
+  regions:
+  - {name: eu, zones: [{name: eu-a}]}
+  providerConfig:
+    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1
+    kind: CloudProfileConfig
+    machineImages:
+    - name: linux
+      versions:
+      - {version: 1.0.0, image: "registry.example/linux:1"}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: other}
+spec:
+  type: local
+  kubernetes:
+    versions:
+    - {version: 1.34.1}
+    - {version: 1.33.4}
+    - {version: 1.32.9}
+  machineImages:
+  - name: linux
+    updateStrategy: major
+    versions:
+    - {version: 1.0.0}
+  machineTypes:
+  - {name: small, cpu: "2", gpu: "0", memory: 8Gi}
+  - {name: large, cpu: "4", gpu: "0", memory: 16Gi}
+  regions:
+  - {name: eu, zones: [{name: eu-a}]}
+  providerConfig:
+    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1
+    kind: CloudProfileConfig
+    machineImages:
+    - name: linux
+      versions:
+      - {version: 1.0.0, image: "registry.example/linux:1"}
