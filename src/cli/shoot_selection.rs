@@ -8,7 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Io, values};
 use crate::gardener::matching::NamePattern;
 
@@ -33,8 +33,9 @@ struct ShootMatches<'a> {
 
 impl ShootMatches<'_> {
     /// Removes the Shoots that no pattern matches, and returns whether any is left.
-    fn narrow(&mut self, manifests: &mut Manifests<'_>) -> bool {
+    fn narrow(&mut self, manifests: &mut Manifests<'_>, shows_context: bool) -> bool {
         let mut has_shoots = false;
+        manifests.context.retain_shoots(|_| shows_context);
         for landscape in [&mut manifests.input, &mut manifests.context] {
             landscape.retain_shoots(|shoot| {
                 let is_selected = self.record(shoot);
@@ -100,8 +101,9 @@ impl ShootArgs {
         };
         let exit = runner::run(request, io, |loaded, io| {
             let mut has_shoots = true;
+            let shows_context = !loaded.is_limited || request.subject != CommandSubject::Shoots;
             let narrow = |manifests: &mut Manifests<'_>| {
-                has_shoots = !self.is_set() || matches.narrow(manifests);
+                has_shoots = !self.is_set() || matches.narrow(manifests, shows_context);
                 has_shoots
             };
             let exit = with_selected_snapshot(

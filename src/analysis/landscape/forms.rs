@@ -70,11 +70,10 @@ pub(crate) fn select_shoot_form<'t>(
                 true => &mut *input,
                 false => &mut *context,
             };
-            let Some(mut stored) = in_input.remove(&key).or_else(|| in_context.remove(&key)) else {
+            let Some(stored) = in_input.remove(&key).or_else(|| in_context.remove(&key)) else {
                 target.push(manifest);
                 continue;
             };
-            stored.home = manifest.home;
             let (listed, other) = match form {
                 ShootForm::Manifest => (manifest, stored),
                 ShootForm::Stored => (stored, manifest),

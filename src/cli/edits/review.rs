@@ -90,7 +90,12 @@ impl EditCommand {
             may_need_server_side: self.may_need_server_side,
         };
         edited.review(request, |assessment| {
-            EditReview::new(assessment, &edited.sources, &self.purpose)
+            EditReview::new(
+                assessment,
+                &edited.sources,
+                &self.purpose,
+                loaded.is_partial,
+            )
         })
     }
 

@@ -1,7 +1,7 @@
 //! The one loader of all commands. Only the way in which they find their manifests differs.
 
 use std::collections::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use super::stored::{NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
@@ -85,6 +85,7 @@ impl<'a> Loader<'a> {
                 paths.extend(is_default.then(|| PathBuf::from(".")));
                 let mut loaded =
                     self.read_files((&paths, &with), selection, Sources::default(), io);
+                loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
                 // Stored objects are enough, so the current directory needs no manifests.
                 if is_default && !self.reader.exports().is_empty() {
                     loaded.failures.retain(|failure| failure.path != ".");
@@ -204,15 +205,11 @@ impl<'a> Loader<'a> {
     }
 
     fn classify_paths(&self, io: &Io<'_>) -> NamedPaths {
-        let paths = || self.paths.iter().map(|path| io.cwd.join(path));
-        let cwd = normalize_path(&io.cwd);
+        let paths = || self.paths.iter();
         let names_export = self.paths.len() < self.request.paths.len();
-        if self.paths.is_empty()
-            || names_export
-            || paths().any(|path| cwd.starts_with(normalize_path(&path)))
-        {
+        if self.paths.is_empty() || names_export || paths().any(|path| contains_cwd(path, io)) {
             NamedPaths::Everything
-        } else if paths().any(|path| path.is_dir()) {
+        } else if paths().any(|path| io.cwd.join(path).is_dir()) {
             NamedPaths::Directories
         } else {
             NamedPaths::Files
@@ -300,10 +297,15 @@ impl<'a> Loader<'a> {
             selection: ProfileSelection::default(),
             failures,
             coverage: None,
+            is_partial: false,
             is_limited: false,
             settings: Settings::at(Time::MIN),
         }
     }
+}
+
+fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
+    normalize_path(&io.cwd).starts_with(normalize_path(&io.cwd.join(path)))
 }
 
 fn file_ids(inputs: &[InputFile]) -> HashSet<FileId> {

@@ -133,6 +133,8 @@ pub(super) struct LoadedInputs<'a> {
     pub failures: Vec<UnreadablePath>,
     /// The number of Shoots and their origin, if there are exports.
     coverage: Option<Coverage>,
+    /// Whether the arguments name only some of the manifests in the working directory.
+    pub is_partial: bool,
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
     pub is_limited: bool,
     pub settings: Settings,

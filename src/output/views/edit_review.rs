@@ -32,14 +32,23 @@ pub(crate) struct EditReview {
 }
 
 impl EditReview {
-    /// `reason` describes the edit in the proposed `accept` entries.
-    pub(crate) fn new(assessment: &Assessment<'_>, sources: &Sources, reason: &str) -> Self {
+    /// `reason` describes the edit in the proposed `accept` entries. `is_partial` says whether `check`
+    /// may read manifests that the assessment lacks.
+    pub(crate) fn new(
+        assessment: &Assessment<'_>,
+        sources: &Sources,
+        reason: &str,
+        is_partial: bool,
+    ) -> Self {
         let summary = &assessment.summary;
         let fails = summary.exit_code() != 0;
         Self {
             fails,
             headline: match fails {
                 true => describe_failure("`cpcap check` would fail", summary),
+                false if is_partial => {
+                    describe_pass("For the named files, `cpcap check` would pass", summary)
+                }
                 false => describe_pass("`cpcap check` would pass", summary),
             },
             accept_entries: match summary.count(Category::Error) {
