@@ -11,6 +11,7 @@ pub mod model;
 pub mod release;
 pub(crate) mod sanitize;
 pub(crate) mod short_strings;
+pub(crate) mod sort;
 pub mod source;
 #[doc(hidden)]
 pub mod threads;

@@ -1,6 +1,6 @@
 //! Applies and prints lint fixes for `--fix` and `--diff`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::io;
 
 use crate::analysis::landscape::InputFile;
@@ -18,7 +18,7 @@ pub(super) fn fixable_files(
     old: &[InputFile],
     sources: &Sources,
 ) -> BTreeSet<FileId> {
-    let stored: BTreeSet<&str> = old
+    let stored: HashSet<&str> = old
         .iter()
         .map(|input| sources.get(input.file).name())
         .collect();

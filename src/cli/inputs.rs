@@ -1,7 +1,7 @@
 //! Expands files, directories, globs and `-` into input files, and reads them. Read failures are
 //! collected, so that one unreadable file does not hide the others.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, HashSet};
 use std::fmt;
 use std::fs::File;
 use std::io::Read;
@@ -147,8 +147,8 @@ fn read_files(
     failures: &mut Vec<UnreadablePath>,
 ) {
     let canonical = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
-    let mut seen: BTreeSet<PathBuf> = BTreeSet::new();
-    let regular_files: BTreeSet<PathBuf> = files
+    let mut seen: HashSet<PathBuf> = HashSet::new();
+    let regular_files: HashSet<PathBuf> = files
         .keys()
         .map(|(_, path)| path)
         .filter(|path| !path.is_symlink())

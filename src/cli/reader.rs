@@ -1,7 +1,7 @@
 //! Reads input files, applying the `with` and `exclude` settings of the configuration file.
 
 use std::cell::RefCell;
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -198,7 +198,7 @@ impl<'a> InputReader<'a> {
             path.canonicalize().unwrap_or(path)
         };
         if !context.is_empty() {
-            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect();
+            let files: HashSet<PathBuf> = primary.iter().map(canonical).collect();
             context.retain(|input| !files.contains(&canonical(input)));
         }
         (primary, context, failures)

@@ -1,6 +1,6 @@
 //! Warnings and exit codes shared by `resolve` and `maintain`.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -14,7 +14,7 @@ pub(super) fn print_profile_decoding_errors(
     sources: &Sources,
     io: &mut Io<'_>,
 ) {
-    let mut reported = BTreeSet::new();
+    let mut reported = HashSet::new();
     for item in profiles
         .iter()
         .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))

@@ -1,6 +1,6 @@
 //! Finds the comments that an edit drops.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::yaml::{self, Comment};
 
@@ -11,7 +11,7 @@ pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
             .into_iter()
             .map(move |comment| slice_comment(text, comment))
     };
-    let mut remaining: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut remaining: HashMap<&str, usize> = HashMap::new();
     comments_in(new).for_each(|comment| *remaining.entry(comment).or_default() += 1);
     let mut lost = Vec::new();
     for comment in comments_in(old) {

@@ -9,6 +9,7 @@ use super::fragment::{Fragment, FragmentEntry};
 use super::layout::SourceLayout;
 use super::patch::apply_edits;
 use crate::base::finding::Edit;
+use crate::base::sort::StableSort as _;
 use crate::base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read};
 
 /// Sets values in a single-document text. Existing scalars are replaced, and missing keys are
@@ -38,7 +39,7 @@ pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String
     let layout = SourceLayout::new(text, tree, document.json);
     let mut filled: Vec<_> = filled.into_iter().collect();
     // If nested maps end at the same offset, the innermost one is extended first.
-    filled.sort_by_key(|(node, _)| Reverse(layout.content_start(*node)));
+    filled.stable_sort_by_key(|(node, _)| Reverse(layout.content_start(*node)));
     let edits: Vec<Edit> = filled
         .into_iter()
         .map(|(node, missing)| fill_node(layout, node, &missing.into_fragment()))

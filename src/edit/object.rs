@@ -1,7 +1,7 @@
 //! Edits one object while tracking the value that it should have afterwards. The edited text is
 //! discarded unless it parses to exactly that value.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use serde_json::Value as Json;
 
@@ -210,7 +210,7 @@ pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let text = editors.first()?.layout.text;
     let edits = editors.iter().flat_map(|editor| &editor.edits);
     let edited = apply_edits(text, edits.cloned().collect())?;
-    let mut by_document: BTreeMap<usize, Vec<&ObjectEditor<'_>>> = BTreeMap::new();
+    let mut by_document: HashMap<usize, Vec<&ObjectEditor<'_>>> = HashMap::new();
     for editor in editors {
         by_document.entry(editor.document).or_default().push(editor);
     }

@@ -1,6 +1,7 @@
 //! Applies a set of text edits, and maps offsets from the old text to the new one.
 
 use crate::base::finding::Edit;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 
 /// A sorted set of non-overlapping edits to one text.
@@ -16,7 +17,7 @@ impl<'e> Patch<'e> {
     #[must_use]
     pub fn new(edits: impl IntoIterator<Item = &'e Edit>) -> Option<Self> {
         let mut edits: Vec<&Edit> = edits.into_iter().collect();
-        edits.sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
+        edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
         edits.dedup();
         let are_disjoint = edits
             .windows(2)
@@ -119,7 +120,7 @@ impl<'e> Patch<'e> {
 /// Applies edits that may be adjacent, or overlapping deletions. Insertions at the same offset keep
 /// their order. Returns `None` if other edits overlap.
 pub(super) fn apply_edits(text: &str, mut edits: Vec<Edit>) -> Option<String> {
-    edits.sort_by_key(|edit| edit.span);
+    edits.stable_sort_by_key(|edit| edit.span);
     edits.dedup_by(|edit, previous| {
         let are_deletions = previous.text.is_empty() && edit.text.is_empty();
         let can_merge = previous.span.end == edit.span.start

@@ -1,7 +1,7 @@
 //! Verifies that a patch has no side effects: untouched nodes keep their value and their position
 //! in the tree.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::patch::Patch;
 use crate::base::source::Span;
@@ -148,11 +148,11 @@ fn edited_collections(
     document: &YamlDocument<'_>,
     text: &str,
     patch: &Patch<'_>,
-) -> BTreeSet<NodeId> {
+) -> HashSet<NodeId> {
     let tree = &document.tree;
     let mut leaf_ends: Vec<u32> = find_leaves(tree).map(|leaf| tree.span(leaf).end).collect();
     leaf_ends.sort_unstable();
-    let mut collections = BTreeSet::new();
+    let mut collections = HashSet::new();
     let Some(root) = tree.root() else {
         return collections;
     };
@@ -209,7 +209,7 @@ fn find_enclosing_child(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -
     }
 }
 
-fn index_nodes(tree: &Tree<'_>) -> BTreeMap<(u32, u8), NodeId> {
+fn index_nodes(tree: &Tree<'_>) -> HashMap<(u32, u8), NodeId> {
     tree.ids()
         .filter(|id| !tree.span(*id).is_empty())
         .map(|id| ((tree.span(id).start, kind_tag(tree, id)), id))
@@ -232,9 +232,9 @@ struct TreeComparison<'a, 'o, 'n, 'e> {
     new: &'a Tree<'n>,
     patch: &'a Patch<'e>,
     /// The new nodes by their first byte.
-    new_nodes: BTreeMap<(u32, u8), NodeId>,
+    new_nodes: HashMap<(u32, u8), NodeId>,
     /// The old collections in which something was edited.
-    changed: BTreeSet<NodeId>,
+    changed: HashSet<NodeId>,
 }
 
 impl TreeComparison<'_, '_, '_, '_> {

@@ -1,7 +1,7 @@
 //! Draws labelled source excerpts. This is the only module that uses miette.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::fmt;
 use std::io;
 
@@ -92,7 +92,7 @@ pub(crate) struct ExcerptRenderer<'a> {
     handler: GraphicalReportHandler,
     width: usize,
     /// The sanitized source of each file.
-    texts: BTreeMap<FileId, Cow<'a, str>>,
+    texts: HashMap<FileId, Cow<'a, str>>,
 }
 
 impl<'a> ExcerptRenderer<'a> {
@@ -118,7 +118,7 @@ impl<'a> ExcerptRenderer<'a> {
             sources,
             handler,
             width: options.width,
-            texts: BTreeMap::new(),
+            texts: HashMap::new(),
         }
     }
 

@@ -2,7 +2,7 @@
 //! still describe a profile in the `--with` context. That file becomes their "home".
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::analysis::landscape::pairing::ObjectKey;
 use crate::analysis::landscape::{DecodedObject, Landscape};
@@ -24,7 +24,7 @@ impl<'t> Landscape<'t> {
     /// revision. A copy belongs to a different landscape, and is kept, if the same directory search
     /// also covers the compared files or if other context objects are nearer to them.
     pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
-        let mut by_key: BTreeMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = BTreeMap::new();
+        let mut by_key: HashMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = HashMap::new();
         for (side, landscape) in [old, new].into_iter().enumerate() {
             for item in &landscape.items {
                 by_key.entry(item.key()).or_default()[side].push(item);

@@ -2,7 +2,7 @@
 //! definition wins. Earlier ones are only validated individually.
 
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::pairing::{KEY_FIELDS, ObjectKey};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
@@ -10,6 +10,7 @@ use crate::base::config::Preview;
 use crate::base::finding::Subject;
 use crate::base::model::object::{self, DocumentContent};
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::{YamlDocument, may_be_template};
 
@@ -26,7 +27,7 @@ pub struct DuplicateObjects {
 #[must_use]
 pub fn find_unresolved_duplicates<'t>(files: &[&'t ParsedFile<'t>]) -> Vec<DuplicateObjects> {
     let may_repeat = |file: &&&'t ParsedFile<'t>| {
-        let mut known = BTreeSet::new();
+        let mut known = HashSet::new();
         let units = file
             .documents
             .iter()
@@ -80,11 +81,11 @@ impl<'t> Landscape<'t> {
         if !self.superseded.is_empty() {
             // File IDs need not follow input order, so rank files by first appearance.
             let by_file: Vec<FileId> = self.items.iter().map(|item| item.file).collect();
-            let mut order = BTreeMap::new();
+            let mut order = HashMap::new();
             for (index, file) in by_file.into_iter().enumerate() {
                 order.entry(file).or_insert(index);
             }
-            objects.sort_by_key(|item| (order.get(&item.file), item.object_id()));
+            objects.stable_sort_by_key(|item| (order.get(&item.file), item.object_id()));
         }
         objects
     }
@@ -93,10 +94,10 @@ impl<'t> Landscape<'t> {
     pub(super) fn superseded(
         &self,
     ) -> impl Iterator<Item = (&DecodedObject<'t>, &DecodedObject<'t>)> {
-        let files: BTreeSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
+        let files: HashSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
         let is_in_files =
             |item: &&DecodedObject<'t>| !files.is_empty() && files.contains(&item.file);
-        let last: BTreeMap<(FileId, ObjectKey<'_>), &DecodedObject<'t>> = self
+        let last: HashMap<(FileId, ObjectKey<'_>), &DecodedObject<'t>> = self
             .items
             .iter()
             .filter(is_in_files)

@@ -1,7 +1,7 @@
 //! Recognises Kustomize patches, which are partial objects: either a `kustomization.yaml` in the
 //! input lists them, or they contain a strategic merge directive.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use memchr::memmem;
 
@@ -103,7 +103,7 @@ pub(super) fn find_directive(
     let bytes = text.as_bytes().get(tree.span(object.node).range());
     memmem::find(bytes.unwrap_or(text.as_bytes()), b"$")?;
     let mut pending = vec![object.node];
-    let mut visited = BTreeSet::new();
+    let mut visited = HashSet::new();
     while let Some(node) = pending.pop() {
         if !visited.insert(tree.target(node)) {
             continue;

@@ -18,7 +18,7 @@ mod stored_order;
 mod templates;
 pub mod unreadable_fields;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
 use crate::analysis::landscape::kustomize::PatchEvidence;
@@ -329,7 +329,7 @@ pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<Parsed
     };
     let batches = threads::parallel_map(inputs, threads, 1, parse, &mut |_, _| {});
     let mut files: Vec<ParsedFile<'s>> = batches.into_iter().flatten().collect();
-    let mut patches = BTreeMap::new();
+    let mut patches = HashMap::new();
     for file in &files {
         let listed = kustomize::listed_patches(file.source.path(), file.text, &file.documents);
         patches.extend(listed.into_iter().map(|patch| (patch, file.source.name())));

@@ -1,7 +1,7 @@
 //! Matches the objects of two revisions by kind, namespace and name. File paths break ties, because
 //! different landscapes often use the same names.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use serde_json::Value as Json;
 
@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::finding::{Finding, Subject, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 
 /// The kind, namespace and name of an object.
@@ -126,7 +127,7 @@ impl AmbiguousPairing {
     #[must_use]
     pub fn share_a_file(&self) -> bool {
         [&self.old, &self.new].into_iter().any(|places| {
-            let mut known = BTreeSet::new();
+            let mut known = HashSet::new();
             places.iter().any(|place| !known.insert(place.file))
         })
     }
@@ -175,7 +176,7 @@ impl<'a> RevisionPairing<'a> {
         let mut pairing = Self::default();
         for mut group in groups.into_values() {
             for items in [&mut group.old, &mut group.new] {
-                items.sort_by_key(|item| (item.source.place(), item.object_id()));
+                items.stable_sort_by_key(|item| (item.source.place(), item.object_id()));
             }
             pairing.add(group);
         }
@@ -212,7 +213,7 @@ impl<'a> RevisionPairing<'a> {
         } else {
             self.ambiguous.push(group);
         }
-        pairs.sort_by_key(|(old, new)| {
+        pairs.stable_sort_by_key(|(old, new)| {
             new.or(*old)
                 .map(|item| (item.source.place(), item.object_id()))
         });
@@ -295,7 +296,7 @@ impl<'a> AmbiguousGroup<'a> {
         for [old, new] in equal {
             pairs.extend(old.into_iter().map(Some).zip(new.into_iter().map(Some)));
         }
-        let left: BTreeSet<ObjectId<'a>> = other
+        let left: HashSet<ObjectId<'a>> = other
             .iter()
             .flatten()
             .flatten()
@@ -328,7 +329,7 @@ pub struct KnownPairing<'a> {
 /// Maps input objects to the stored objects they update.
 #[derive(Debug, Default)]
 pub struct StoredObjects<'a> {
-    by_new_object: BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>>,
+    by_new_object: HashMap<ObjectId<'a>, &'a DecodedObject<'a>>,
     /// The objects that could update any of several stored objects.
     pub ambiguous: Vec<AmbiguousGroup<'a>>,
 }
@@ -343,7 +344,7 @@ impl<'a> StoredObjects<'a> {
             return Self::default();
         }
         let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(stored, landscape);
-        let mut by_new_object: BTreeMap<_, _> = pairs
+        let mut by_new_object: HashMap<_, _> = pairs
             .into_iter()
             .filter_map(|(old, new)| Some((new?.object_id(), old?)))
             .collect();
@@ -372,7 +373,7 @@ impl<'a> StoredObjects<'a> {
         stored: &'a Landscape<'a>,
         known: &KnownPairing<'_>,
     ) -> Self {
-        let stored: BTreeMap<ObjectId<'_>, &'a DecodedObject<'a>> = stored
+        let stored: HashMap<ObjectId<'_>, &'a DecodedObject<'a>> = stored
             .items
             .iter()
             .map(|item| (item.object_id(), item))

@@ -1,7 +1,7 @@
 //! Detects ambiguous references: those that match several equally near profiles with different
 //! specs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape};
@@ -23,7 +23,7 @@ pub struct ProfileAmbiguities<'a> {
     /// One entry per set of candidates.
     pub all: Vec<Tie<'a>>,
     /// Indices into `all`, by referencing object.
-    by_user: BTreeMap<ObjectId<'a>, usize>,
+    by_user: HashMap<ObjectId<'a>, usize>,
 }
 
 impl<'a> ProfileAmbiguities<'a> {
@@ -54,7 +54,7 @@ impl<'a> ProfileAmbiguities<'a> {
             !(same_parent && same_spec(one, other))
         };
         // Many Shoots share a set of candidates, so compare each set only once.
-        let mut known: BTreeMap<Vec<usize>, bool> = BTreeMap::new();
+        let mut known: HashMap<Vec<usize>, bool> = HashMap::new();
         let mut by_profiles: BTreeMap<Vec<usize>, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
         for item in items {
             let nearest = index.all_nearest(item);

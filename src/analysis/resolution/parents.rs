@@ -1,6 +1,6 @@
 //! Finds the parent of a NamespacedCloudProfile and merges the two.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -71,7 +71,7 @@ impl<'a> ParentProfile<'a> {
 /// The CloudProfiles that are referenced as parents, by name.
 #[derive(Debug, Default)]
 pub struct ParentIndex<'a> {
-    by_name: BTreeMap<&'a str, Vec<ParentProfile<'a>>>,
+    by_name: HashMap<&'a str, Vec<ParentProfile<'a>>>,
     /// The first CloudProfile with each name, including unreferenced ones.
     profiles: BTreeMap<&'a str, &'a DecodedObject<'a>>,
     /// The provider rules to apply.
@@ -99,10 +99,10 @@ impl<'a> ParentIndex<'a> {
     ) -> Self {
         let items = || landscape.items.iter().chain(&context.items);
         let objects = landscape.all().into_iter().chain(&context.items);
-        let named: BTreeSet<&str> = objects
+        let named: HashSet<&str> = objects
             .filter_map(|item| Some(*as_namespaced(item)?.parent.name))
             .collect();
-        let mut by_name: BTreeMap<&str, Vec<ParentProfile<'_>>> = BTreeMap::new();
+        let mut by_name: HashMap<&str, Vec<ParentProfile<'_>>> = HashMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {
             let name = *item.object.meta.name;

@@ -1,6 +1,6 @@
 //! Groups Shoots by profile, for rules that check a profile against its Shoots.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::ObjectId;
@@ -11,7 +11,7 @@ use crate::base::source::Sources;
 /// The Shoots that reference each profile.
 #[derive(Debug, Default)]
 pub struct ShootsByProfile<'a> {
-    shoots: BTreeMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>>,
+    shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>>,
 }
 
 impl<'a> ShootsByProfile<'a> {
@@ -31,7 +31,7 @@ impl<'a> ShootsByProfile<'a> {
     }
 
     pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
-        let mut shoots: BTreeMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
+        let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::new();
         let objects = snapshot.objects();
         for &shoot in objects
             .iter()

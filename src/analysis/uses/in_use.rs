@@ -1,7 +1,7 @@
 //! Finds the objects that conflict with a profile update (`docs/gardener/changes.md#in-use`). The
 //! API server reports only the first; this module finds them all.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::parents::as_namespaced;
@@ -58,7 +58,7 @@ impl<'a> UsageConflict<'a> {
 }
 
 /// A profile change that can conflict with a user.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ConflictingChange<'a> {
     /// Remove a Kubernetes version.
     KubernetesVersion(&'a str),
@@ -352,7 +352,7 @@ impl<'a> EntryChanges<'a> {
 
     fn find_child_conflicts(&self, children: &[Child<'a>], conflicts: &mut Vec<UsageConflict<'a>>) {
         for (item, child) in children {
-            let mut seen = BTreeSet::new();
+            let mut seen = HashSet::new();
             let mut add = |change: ConflictingChange<'a>, at: Option<&Span>, used_at| {
                 if let Some(at) = at.filter(|_| seen.insert(change.clone())) {
                     conflicts.push(UsageConflict::new(change, *at, item, used_at));

@@ -1,7 +1,7 @@
 //! Finds unreadable fields that leave it unknown whether an object uses a profile entry. Only
 //! relevant fields count: a pool's zones do not matter when a Kubernetes version is removed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use serde_json::Value as Json;
 
@@ -288,7 +288,7 @@ pub fn changed_unreadable_field(
     item: &DecodedObject<'_>,
     other: Option<&DecodedObject<'_>>,
 ) -> Option<FieldPath> {
-    let unchanged: BTreeSet<(FieldPath, &str)> =
+    let unchanged: HashSet<(FieldPath, &str)> =
         other.map(unreadable_values).into_iter().flatten().collect();
     let relevant = relevant_fields(item);
     let is_relevant = |path: &FieldPath| {

@@ -8,6 +8,7 @@ use super::lifecycle::{Classification, classification_rank};
 use super::time::Time;
 use super::version::Version;
 use crate::base::release::{Behavior, GardenerRelease};
+use crate::base::sort::StableSort as _;
 
 /// A version and the versions that it overlaps with, as list indices.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -154,8 +155,9 @@ impl<'t> MinorVersionPeers<'t> {
 
     fn sort(&mut self) {
         self.endless
-            .sort_by_key(|(begin, (index, _))| (*begin, *index));
-        self.ended.sort_by_key(|(end, (index, _))| (*end, *index));
+            .stable_sort_by_key(|(begin, (index, _))| (*begin, *index));
+        self.ended
+            .stable_sort_by_key(|(end, (index, _))| (*end, *index));
     }
 
     /// The peers that overlap with a version, itself among them.

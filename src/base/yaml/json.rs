@@ -7,6 +7,7 @@ use super::build::MAX_DEPTH;
 use super::resolve::{ResolvedScalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, YamlDocument, merge};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
@@ -73,7 +74,7 @@ pub(super) fn parse_stream<'s>(
             .root
             .is_none_or(|root| parser.tree.raw(root, text) == "null");
         if incomplete || !empty {
-            parser.problems.sort_by_key(|problem| problem.span);
+            parser.problems.stable_sort_by_key(|problem| problem.span);
             let (mut tree, problems) = (parser.tree, parser.problems);
             tree.trim();
             documents.push(YamlDocument {

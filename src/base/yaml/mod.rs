@@ -43,6 +43,7 @@ pub use tree::{Anchor, MappingEntry, Node, NodeId, NodeKind, NodeValue, Style, T
 pub use view::MappingEntries;
 pub use write::{AnnotationStep, annotate, write};
 
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 
 /// One YAML or JSON document.
@@ -151,7 +152,7 @@ fn read_with<'s>(
                 document.problems.push(json);
             }
         }
-        document.problems.sort_by_key(|problem| problem.span);
+        document.problems.stable_sort_by_key(|problem| problem.span);
         let empty = document
             .tree
             .root()

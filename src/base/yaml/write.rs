@@ -4,6 +4,7 @@ use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
 
 use super::{NodeId, Tree, YamlDocument, read};
+use crate::base::sort::StableSort as _;
 use crate::base::source::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
@@ -109,7 +110,7 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
             }
         }
     }
-    insertions.sort_by_key(|(offset, _)| *offset);
+    insertions.stable_sort_by_key(|(offset, _)| *offset);
     let mut annotated = String::with_capacity(text.len() + insertions.len() * 16);
     let mut copied = 0;
     for (offset, comment) in insertions {

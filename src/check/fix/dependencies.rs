@@ -1,6 +1,6 @@
 //! Tracks references between files, so that a fix only requires linting the files it can affect.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::FixJob;
 use crate::analysis::Manifests;
@@ -16,7 +16,7 @@ pub(super) struct FileDependencies {
     /// The reverse of `needs`.
     needed_by: BTreeMap<FileId, BTreeSet<FileId>>,
     /// The files with the deployed revisions of each file's objects.
-    replaces: BTreeMap<FileId, BTreeSet<FileId>>,
+    replaces: HashMap<FileId, BTreeSet<FileId>>,
     /// Set if objects may be paired regardless of their names, so the job cannot be split.
     is_indivisible: bool,
 }

@@ -5,7 +5,7 @@ mod dependencies;
 mod regressions;
 mod selection;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
@@ -503,7 +503,7 @@ impl<'a> FixRound<'a> {
                 .entry((finding.place.file, finding.rule, start))
                 .or_default() += 1;
         }
-        let removed: BTreeSet<(FileId, &str)> = fixed
+        let removed: HashSet<(FileId, &str)> = fixed
             .iter()
             .map(|index| &self.before.findings[*index])
             .map(|finding| (finding.place.file, finding.rule))

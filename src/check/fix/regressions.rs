@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use crate::base::finding::Finding;
 use crate::base::model::path::PathStep;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Span};
 
 #[derive(Default)]
@@ -17,7 +18,7 @@ pub(super) struct RegressionIndex<'a> {
 impl<'a> RegressionIndex<'a> {
     pub(crate) fn new(findings: &[&'a Finding]) -> Self {
         let mut findings = findings.to_vec();
-        findings.sort_unstable_by_key(|finding| finding.place.span);
+        findings.stable_sort_by_key(|finding| finding.place.span);
         let mut index = Self::default();
         for finding in findings {
             let (file, span, steps) = (

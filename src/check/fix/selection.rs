@@ -1,7 +1,7 @@
 //! Selects a deterministic set of non-overlapping fixes. An anchored value is only edited if every
 //! alias of it needs the same fix.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::base::finding::{Edit, Finding};
 use crate::base::model::path::FieldPath;
@@ -39,7 +39,7 @@ pub(super) fn select_fixes<'f>(
     rejected: &BTreeSet<FindingKey>,
 ) -> Vec<FixCandidate<'f>> {
     let mut chosen: Vec<FixCandidate<'f>> = Vec::new();
-    let mut by_edits: BTreeMap<(FileId, EditSignature<'_>), usize> = BTreeMap::new();
+    let mut by_edits: HashMap<(FileId, EditSignature<'_>), usize> = HashMap::new();
     let mut taken: BTreeMap<FileId, BTreeSet<Span>> = BTreeMap::new();
     let mut shared: BTreeMap<FileId, Vec<Vec<AliasedValue>>> = BTreeMap::new();
     let by_rule = group_by_rule(findings);
@@ -192,6 +192,6 @@ fn all_aliases_need_fix(
         .get(&(finding.rule, finding.place.file, finding.subject.document))
         .map_or(&[][..], Vec::as_slice);
     let others = same_rule.iter().filter(same);
-    let fields: BTreeSet<&FieldPath> = others.map(|other| &other.field).collect();
+    let fields: HashSet<&FieldPath> = others.map(|other| &other.field).collect();
     fields.len() > value.aliases.len()
 }

@@ -22,7 +22,7 @@ mod upgrade;
 mod verdicts;
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::LazyLock;
 
 use crate::analysis::Snapshot;
@@ -547,7 +547,7 @@ fn drop_follow_up_errors(
             }
         )
     };
-    let spans: BTreeSet<Span> = item
+    let spans: HashSet<Span> = item
         .shape
         .iter()
         .filter(is_unreadable)

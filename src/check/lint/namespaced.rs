@@ -2,7 +2,7 @@
 //! parent.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::provider;
 use crate::analysis::landscape::DecodedObject;
@@ -54,7 +54,7 @@ impl ChildFindings {
     /// invalid, admission errors are marked as deferred. `objects` is `[object, parent]`.
     #[must_use]
     pub fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
-        let reported: BTreeSet<_> = self.own.iter().map(finding_identity).collect();
+        let reported: HashSet<_> = self.own.iter().map(finding_identity).collect();
         let new = self
             .admission
             .into_iter()
@@ -72,7 +72,7 @@ impl ChildFindings {
         let mut findings = self.own;
         findings.extend(new);
         let rejected = RejectedValues::new(&findings, objects);
-        let mut later = BTreeSet::new();
+        let mut later = HashSet::new();
         for finding in late
             .into_iter()
             .chain(self.afterwards)
@@ -92,7 +92,7 @@ impl ChildFindings {
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
         let keep = |findings: &mut Vec<Finding>, certain: &[Finding]| {
-            let certain: BTreeSet<_> = certain.iter().map(finding_identity).collect();
+            let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
             findings.retain(|finding| {
                 !is_rejection(finding) || certain.contains(&finding_identity(finding))
             });
@@ -119,7 +119,7 @@ fn finding_identity(finding: &Finding) -> (&'static str, Place, String) {
 
 /// The rejected values. Errors nested inside them may be mere consequences.
 struct RejectedValues {
-    values: BTreeSet<(Place, String)>,
+    values: HashSet<(Place, String)>,
     inside: Vec<SpanSet>,
 }
 

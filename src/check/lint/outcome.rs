@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::check::lint::LintVerdicts;
 
@@ -79,7 +80,8 @@ impl LintOutcome {
                 finding.field_and_message(),
             ))
         });
-        self.findings.sort_by_key(|finding| finding.place.file);
+        self.findings
+            .stable_sort_by_key(|finding| finding.place.file);
         self.recount();
     }
 

@@ -1,7 +1,7 @@
 //! Filters, suppresses, sorts and counts findings, then reports unused suppressions and baseline
 //! entries.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use super::verdicts::{FilterReason, FindingTracker};
@@ -12,6 +12,7 @@ use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, Settings, selector_specificity};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
 use crate::check::suppress::{
@@ -137,7 +138,7 @@ fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
         finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
     };
     if findings.iter().any(shadows) {
-        let rejected: BTreeSet<(FileId, FieldPath)> = findings
+        let rejected: HashSet<(FileId, FieldPath)> = findings
             .iter()
             .filter(forbidden)
             .filter_map(entry)
@@ -173,7 +174,7 @@ pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
         let position = (finding.subject.document, finding.place.span);
         (file, position, finding.follows, finding.rule)
     };
-    findings.sort_by(|a, b| {
+    findings.stable_sort_by(|a, b| {
         (key(a), &a.field, a.display_message()).cmp(&(key(b), &b.field, b.display_message()))
     });
 }
@@ -294,7 +295,7 @@ impl SuppressionAuditor<'_> {
             .names
             .iter()
             .filter(|(file, _)| self.files.contains(file));
-        let named: BTreeMap<&str, FileId> = is_checked
+        let named: HashMap<&str, FileId> = is_checked
             .map(|(file, name)| (name.as_str(), *file))
             .collect();
         for (entry, (count, span)) in &baseline.accepted {

@@ -1,6 +1,6 @@
 //! The input of a lint run.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use super::{LintOutcome, check_snapshot, summarize_findings};
 use crate::analysis::Manifests;
@@ -72,7 +72,7 @@ impl<'a> LintRequest<'a> {
         let (sources, settings, known) = (self.sources, self.settings, self.pairing);
         let (files, old_files) = (self.input, self.old);
         // A file that is given both ways counts as input.
-        let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
+        let paths: HashSet<&str> = files.iter().map(|file| file.source.path()).collect();
         let context_files: Vec<_> = self
             .context
             .iter()

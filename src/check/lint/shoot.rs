@@ -1,6 +1,6 @@
 //! Validates a Shoot against its profile, in the API server's order of stages.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
 use super::shoot_forecast::add_forecast_warnings;
@@ -286,7 +286,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
         ..*view
     };
     let key = |finding: &Finding| (finding.field.clone(), finding.error_type);
-    let reported: BTreeSet<_> = findings.iter().map(key).collect();
+    let reported: HashSet<_> = findings.iter().map(key).collect();
     let errors = errors_to_findings(&view).into_iter();
     findings.extend(errors.filter(|finding| !reported.contains(&key(finding))));
 }

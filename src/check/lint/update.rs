@@ -1,6 +1,6 @@
 //! Finds the errors that an edit introduces.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::{Operation, Settings};
@@ -37,7 +37,7 @@ pub(crate) fn lint_as_update(
 /// The errors in `after` that have no counterpart with the same rule and anchor in `before`.
 pub(crate) fn introduced_errors(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
     let key = |finding: &Finding| (finding.rule, finding.anchor.clone());
-    let mut counts: BTreeMap<(&str, String), usize> = BTreeMap::new();
+    let mut counts: HashMap<(&str, String), usize> = HashMap::new();
     for error in before {
         *counts.entry(key(error)).or_default() += 1;
     }

@@ -1,6 +1,6 @@
 //! Tracks each object's verdict independently of which findings are displayed.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity, SubjectId};
@@ -69,9 +69,9 @@ pub(super) struct FindingTracker {
     is_enabled: bool,
     verdicts: LintVerdicts,
     /// Object indices, by the subject that their findings point to.
-    by_subject: BTreeMap<SubjectId, usize>,
+    by_subject: HashMap<SubjectId, usize>,
     /// The only object in each document, to which syntax findings are attributed.
-    by_document: BTreeMap<(FileId, usize), Option<usize>>,
+    by_document: HashMap<(FileId, usize), Option<usize>>,
     /// The findings left after the last filter: per object, and without an object.
     remaining: (Vec<usize>, usize),
 }
@@ -82,8 +82,8 @@ impl FindingTracker {
         let mut new = Self {
             is_enabled: items.is_some(),
             verdicts: LintVerdicts::default(),
-            by_subject: BTreeMap::new(),
-            by_document: BTreeMap::new(),
+            by_subject: HashMap::new(),
+            by_document: HashMap::new(),
             remaining: (Vec::new(), 0),
         };
         for (index, item) in items.into_iter().flatten().enumerate() {

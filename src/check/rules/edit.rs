@@ -4,6 +4,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::check::rules::FindingBuilder;
 use crate::edit::{remove_duplicate_item, replace_name, replace_scalar};
@@ -77,7 +78,7 @@ pub(super) fn add_duplicate_removal(
 
 /// Sorts and deduplicates edits. Returns none if any overlap.
 pub(super) fn sort_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
-    edits.sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
+    edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
     edits.dedup();
     let overlap = edits
         .windows(2)

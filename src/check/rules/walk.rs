@@ -1,7 +1,7 @@
 //! Visitors over the entries of a CloudProfile, with the field paths that the API server prints.
 //! For a view, only the validated [`ValidatedPart`] is visited.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::model::cloudprofile::{
     Capability, CloudProfile, ExpirableVersion, Flavor, MachineImage, MachineImageVersion,
@@ -12,7 +12,7 @@ use crate::check::rules::{ProfileView, ValidatedPart, messages, paths};
 use crate::gardener::capability::Definition;
 
 /// The list that contains a version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum VersionOwner<'t> {
     /// `spec.kubernetes`
     Kubernetes,
@@ -217,7 +217,7 @@ pub(super) fn first_machine_types<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     machine_types(scope, |path, machine_type| {
         if seen.insert(*machine_type.name) {
             visit(path, machine_type);
@@ -237,7 +237,7 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
     }
     let spec = part.root();
     let types = spec.field("volumeTypes");
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     for (i, volume_type) in profile
         .volume_types
         .iter()

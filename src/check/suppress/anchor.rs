@@ -1,6 +1,6 @@
 //! Anchors identify a finding across runs, independently of line numbers and list order.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::Finding;
@@ -20,7 +20,7 @@ pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {
-    let files: BTreeMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();
+    let files: HashMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();
     for finding in findings {
         if let Some(file) = files.get(&finding.place.file) {
             finding.anchor = build_anchor(file, finding.place.span);

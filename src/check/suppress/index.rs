@@ -1,6 +1,6 @@
 //! Collects and applies suppressions for a line, a file or an object.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
@@ -45,10 +45,10 @@ pub enum SuppressionScope {
 pub struct SuppressionIndex {
     /// In file order.
     pub all: Vec<Suppression>,
-    by_line: BTreeMap<(FileId, usize), Vec<usize>>,
-    by_file: BTreeMap<FileId, Vec<usize>>,
+    by_line: HashMap<(FileId, usize), Vec<usize>>,
+    by_file: HashMap<FileId, Vec<usize>>,
     /// By the identity of the subject, which all findings about an object share.
-    by_object: BTreeMap<SubjectId, usize>,
+    by_object: HashMap<SubjectId, usize>,
     /// By where an object begins; objects do not overlap.
     by_byte: BTreeMap<(FileId, u32), usize>,
 }

@@ -3,7 +3,7 @@
 //! An edit of rendered output is transferred to its source files. Every landscape that uses them is
 //! then rendered again, and must differ by exactly the edits that were planned for it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
 
 use super::PendingEdits;
@@ -388,7 +388,7 @@ fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {
 
 /// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
 fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
-    let mut on_disk: BTreeMap<&str, FileId> = BTreeMap::new();
+    let mut on_disk: HashMap<&str, FileId> = HashMap::new();
     for (file, source) in sources
         .iter()
         .filter(|(_, source)| source.rendered_from().is_none())

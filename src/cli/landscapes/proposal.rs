@@ -1,6 +1,6 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 
 use ignore::gitignore::Gitignore;
@@ -59,7 +59,7 @@ struct Proposer<'a> {
     landscapes: Vec<ProposedLandscape>,
     remarks: Vec<String>,
     /// The files that were tried as values, each with the reason if no chart uses it.
-    tried_values: BTreeMap<String, Option<String>>,
+    tried_values: HashMap<String, Option<String>>,
 }
 
 pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
@@ -78,7 +78,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         },
         landscapes: Vec::new(),
         remarks: Vec::new(),
-        tried_values: BTreeMap::new(),
+        tried_values: HashMap::new(),
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");

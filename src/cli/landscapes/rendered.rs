@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
+use crate::base::sort::StableSort as _;
 use crate::base::yaml;
 use crate::cli::landscapes::content::top_level_value;
 
@@ -62,7 +63,7 @@ pub(super) fn with_default_namespace(text: &str, namespace: &str) -> String {
             }
         }
     }
-    insertions.sort_by_key(|(range, _)| range.start);
+    insertions.stable_sort_by_key(|(range, _)| range.start);
     insertions.dedup();
     let mut result = text.to_owned();
     for (range, entry) in insertions.into_iter().rev() {

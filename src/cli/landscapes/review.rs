@@ -1,6 +1,6 @@
 //! Accounts for each changed file, and finds the changes that can weaken the check.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
@@ -110,7 +110,7 @@ pub(super) fn find_added_suppressions(
     landscape: &LandscapeManifests,
     sources: &Sources,
 ) -> Vec<PolicyChange> {
-    let mut existing = BTreeMap::new();
+    let mut existing = HashMap::new();
     for (key, _) in list_suppressions(&landscape.old, &landscape.new, sources) {
         *existing.entry(key).or_insert(0) += 1;
     }

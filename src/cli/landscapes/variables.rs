@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::analysis::embedded::string_field;
+use crate::base::sort::StableSort as _;
 use crate::base::yaml::{self, NodeValue, Tree};
 use crate::cli::landscapes::content::parse_documents;
 
@@ -60,7 +61,7 @@ impl Variables {
                 }
             }
         }
-        replacements.sort_by_key(|(range, _)| range.start);
+        replacements.stable_sort_by_key(|(range, _)| range.start);
         let (mut result, mut end) = (String::new(), 0);
         for (range, replacement) in replacements {
             if let Some(before) = text.get(end..range.start) {

@@ -1,6 +1,6 @@
 //! Workspace diagnostics, which include files that are not open.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use lsp_types::{
@@ -59,7 +59,7 @@ impl LanguageServer<'_> {
             };
             let lint_folder = || folders[folder].lint_all_files(cached.computed_at);
             let whole = cached.folder_outcome.get_or_insert_with(lint_folder);
-            let mut by_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
+            let mut by_file: HashMap<FileId, Vec<_>> = HashMap::new();
             for finding in &whole.findings {
                 let items = by_file.entry(finding.place.file).or_default();
                 items.push(finding.clone());

@@ -6,6 +6,7 @@ use super::changes::{
     Change, Identity, Operation, Step, identify_items, identity_node, is_collection,
 };
 use crate::analysis::embedded::string_field;
+use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree, TreeStep, YamlDocument};
 use crate::edit::layout::SourceLayout;
@@ -244,7 +245,7 @@ impl<'t> OriginIndex<'t> {
             }
         };
         let mut origins: Vec<Origin> = inherited.into_iter().map(score).collect();
-        origins.sort_by(|left, right| right.score.total_cmp(&left.score));
+        origins.stable_sort_by(|left, right| right.score.total_cmp(&left.score));
         origins.truncate(MAX_ORIGINS);
         self.ranked.insert(node, origins.clone());
         origins

@@ -1,7 +1,7 @@
 //! Architectures of machine types and image versions, in both formats
 //! (`docs/gardener/capabilities.md#architectures`).
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
@@ -79,7 +79,7 @@ pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'
 fn distinct_spanned<'a, 't: 'a>(
     values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
 ) -> Vec<Spanned<&'t str>> {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     values
         .into_iter()
         .copied()

@@ -5,6 +5,7 @@ use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
 use crate::gardener::maintenance::{
     CandidateSkipReason, ForcedUpdateScope, Outcome, UpdateCause, UpdateMethod, UpdateScope,
     VersionUpdate,
@@ -145,7 +146,7 @@ pub(super) fn forced_target<'c, 't>(
     };
     let skips_a_group = |target: &UpdateCandidate<'_>| {
         let mut ascending: Vec<&UpdateCandidate<'_>> = candidates.iter().collect();
-        ascending.sort_by(|a, b| a.number.cmp_precedence(&b.number));
+        ascending.stable_sort_by(|a, b| a.number.cmp_precedence(&b.number));
         let below = ascending.into_iter().take_while(|candidate| {
             !(is_eligible(candidate, false) && group(&candidate.number) > group(&target.number))
         });

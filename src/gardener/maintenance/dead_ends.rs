@@ -11,6 +11,7 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
 use crate::gardener::maintenance::sweep::{ExpirationOutcome, VersionTimeline};
 use crate::gardener::maintenance::{
     AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, Maintenance, Outcome, PoolImage,
@@ -102,7 +103,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 add(Some(*image.name), &version.expirable);
             }
         }
-        transitions.sort_by_key(|transition| transition.date);
+        transitions.stable_sort_by_key(|transition| transition.date);
         transitions
     }
 
@@ -124,7 +125,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for image in 0..self.matcher.profile().machine_images.len() {
             self.image_dead_ends(image, now, until, &mut dead_ends);
         }
-        dead_ends.sort_by_key(|dead_end| dead_end.date);
+        dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
         dead_ends
     }
 

@@ -2,7 +2,7 @@
 //! sorted sets as their classification changes, so no query has to scan all versions.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -11,6 +11,7 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
 use crate::gardener::maintenance::choose::CurrentVersion;
 use crate::gardener::maintenance::timeline::{find_expiration, just_after};
 use crate::gardener::maintenance::{
@@ -86,12 +87,14 @@ impl<'t> VersionTimeline<'t> {
         }
         timeline
             .order
-            .sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
+            .stable_sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
         for (place, (_, entry)) in timeline.order.iter().enumerate() {
             timeline.places[*entry] = Some(place);
         }
-        timeline.changes.sort_by_key(|(at, entry, _)| (*at, *entry));
-        timeline.expiring.sort_by_key(|expiring| expiring.at);
+        timeline
+            .changes
+            .stable_sort_by_key(|(at, entry, _)| (*at, *entry));
+        timeline.expiring.stable_sort_by_key(|expiring| expiring.at);
         timeline
     }
 
@@ -429,7 +432,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let number = Version::parse(kubelet.unwrap_or_default());
         let text = |entry: usize| self.version_text(range.start + entry);
-        let mut first_entries: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut first_entries: HashMap<&str, usize> = HashMap::new();
         for entry in 0..range.len() {
             first_entries.entry(text(entry)).or_insert(entry);
         }
@@ -457,7 +460,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             });
             CandidateIndex::new(timeline, compatible.collect())
         };
-        let mut by_cri: BTreeMap<&str, CandidateIndex<'_, 't>> = BTreeMap::new();
+        let mut by_cri: HashMap<&str, CandidateIndex<'_, 't>> = HashMap::new();
         let strategy = Strategy::of(*images[image].update_strategy);
         let outcome = |expiring: &ExpiringVersion| {
             let entry = expiring.entry;

@@ -1,6 +1,6 @@
 //! Simulates maintenance over time, across the profile's lifecycle dates and consecutive windows.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
@@ -23,7 +23,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
         let profile = self.matcher.profile();
-        let used: BTreeSet<String> = cluster
+        let used: HashSet<String> = cluster
             .pools
             .iter()
             .filter_map(|pool| Some(pool.image?.name.to_lowercase()))

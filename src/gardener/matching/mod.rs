@@ -10,7 +10,7 @@ mod names;
 mod query;
 mod regions;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 use std::sync::OnceLock;
 
@@ -184,7 +184,7 @@ impl<'a, 't> Matcher<'a, 't> {
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&vocabulary);
         let (mut machine_names, mut version_names) = (BTreeMap::new(), BTreeMap::new());
-        let mut machine_keys = BTreeMap::new();
+        let mut machine_keys = HashMap::new();
         let mut machine_classes = Vec::new();
         let mut machines = Vec::with_capacity(profile.machine_types.len());
         for (index, machine_type) in profile.machine_types.iter().enumerate() {
@@ -204,7 +204,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 class,
             });
         }
-        let mut version_keys = BTreeMap::new();
+        let mut version_keys = HashMap::new();
         let mut version_classes = Vec::new();
         let mut versions = Vec::new();
         for (image_index, image) in profile.machine_images.iter().enumerate() {

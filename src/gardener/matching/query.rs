@@ -1,6 +1,6 @@
 //! Resolves the patterns of a query against a profile.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::gardener::matching::{Matcher, NamePattern, QueriedSide, VersionPattern};
 
@@ -159,7 +159,7 @@ fn match_names(
             });
         }
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let wanted =
         |name: &str| patterns.is_empty() || patterns.iter().any(|pattern| pattern.matches(name));
     names

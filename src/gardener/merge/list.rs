@@ -1,6 +1,6 @@
 //! Merges lists by key, keeping the parent's order, appending new entries and recording origins.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{HashMap, HashSet};
 
 use crate::base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion,
@@ -84,7 +84,7 @@ fn merge_by_key<'c, 't, T: Clone + 'c, P>(
         .iter()
         .map(|entry| new_provenance(entry, EntryProvenance::Parent))
         .collect();
-    let mut positions: BTreeMap<&str, usize> = list.iter().map(&key).zip(0..).collect();
+    let mut positions: HashMap<&str, usize> = list.iter().map(&key).zip(0..).collect();
     for entry in child {
         let index = *positions.entry(key(entry)).or_insert(list.len());
         if index < list.len() {
@@ -101,11 +101,11 @@ fn merge_by_key<'c, 't, T: Clone + 'c, P>(
 
 /// Deduplicates by key, keeping the last entry at the position of the first.
 pub(crate) fn keep_last_duplicates<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
-    let keys: BTreeSet<&str> = list.iter().map(&key).collect();
+    let keys: HashSet<&str> = list.iter().map(&key).collect();
     if keys.len() == list.len() {
         return;
     }
-    let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut positions: HashMap<&str, usize> = HashMap::new();
     for entry in std::mem::take(list) {
         let index = *positions.entry(key(&entry)).or_insert(list.len());
         match list.get_mut(index) {
@@ -150,7 +150,7 @@ fn merge_kubernetes_versions<'t>(
     child: &[ExpirableVersion<'t>],
 ) -> Vec<MergedEntry> {
     let key = |version: &ExpirableVersion<'t>| *version.version;
-    let in_parent: BTreeSet<&str> = list.iter().map(key).collect();
+    let in_parent: HashSet<&str> = list.iter().map(key).collect();
     merge_by_key(
         list,
         child.iter().filter(|entry| in_parent.contains(key(entry))),

@@ -1,6 +1,6 @@
 //! Models the API server's preparation step, which applies defaults and drops inactive versions.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
@@ -149,7 +149,7 @@ impl DroppedVersions {
 
 /// Removes the elements at the given indices.
 pub(super) fn remove_indices<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
-    let removed: BTreeSet<usize> = positions.collect();
+    let removed: HashSet<usize> = positions.collect();
     let mut position = 0..;
     list.retain(|_| {
         position

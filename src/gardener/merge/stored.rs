@@ -1,6 +1,6 @@
 //! Renders a NamespacedCloudProfile as the API server stores it.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use serde_json::{Map, Value as Json};
 
@@ -55,7 +55,7 @@ fn remove_dropped(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     let Some(images) = list_mut(spec, "machineImages") else {
         return;
     };
-    let mut removed: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+    let mut removed: HashMap<usize, Vec<usize>> = HashMap::new();
     for (image, version) in &dropped.versions {
         removed.entry(*image).or_default().push(*version);
     }

@@ -11,6 +11,7 @@ use super::range::NodeRange;
 use super::state::{PoolView, ShootState};
 use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
+use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 
 /// What may differ between two states.
@@ -230,7 +231,7 @@ fn update_pool<'a>(
         kept_zone = collector.compare_subnets();
     }
     let mut causes = collector.causes;
-    causes.sort_by_key(|cause| cause.effect);
+    causes.stable_sort_by_key(|cause| cause.effect);
     let action = NodeAction::for_effect(causes.first()?.effect, new.state.is_in_place());
     let affected = old.state.zones.iter();
     let affected = affected.filter(|(zone, _)| Some(*zone) != kept_zone);

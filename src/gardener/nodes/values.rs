@@ -6,6 +6,7 @@ use super::state::PoolView;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
+use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "pid", "ephemeralStorage"];
@@ -193,7 +194,7 @@ pub(super) fn kubelet_labels(labels: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
 fn data_volumes(volumes: Cursor<'_>, fields: &[&str], sorts_by_name: bool) -> Json {
     let mut volumes = volumes.list(|volume| volume).value;
     if sorts_by_name {
-        volumes.sort_by_key(|volume| *volume.field("name").string());
+        volumes.stable_sort_by_key(|volume| *volume.field("name").string());
     }
     let select = |volume: Cursor<'_>| -> Json {
         let values = fields.iter();

@@ -1,7 +1,7 @@
 //! The azure provider (`docs/gardener/providers/azure.md`). Images are global and referenced by one
 //! of four fields. There is one image per flavor, or per version, architecture and networking mode.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use serde_json::{Map, Value as Json, json};
 
@@ -345,7 +345,7 @@ fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor
     if let Some(entry) = entries::first_with_flavors(entries) {
         return Some(derive::copy_flavors(&entry.flavors));
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let distinct = entries
         .iter()
         .filter(|entry| !entry.references.is_empty())

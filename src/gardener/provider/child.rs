@@ -2,7 +2,7 @@
 //! (`docs/gardener/providers/README.md#namespacedcloudprofiles`). All input is in the parent's
 //! format.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
@@ -150,7 +150,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         provider: &[ProviderFlavor<'t>],
         errors: &mut WebhookErrors<'t>,
     ) {
-        let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect();
+        let rows: HashSet<_> = core.iter().map(|flavor| &flavor.row).collect();
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
                 let kind = WebhookErrorKind::ExcessFlavor {

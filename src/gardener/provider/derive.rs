@@ -1,7 +1,7 @@
 //! Models the mutating webhooks, which overwrite the flavors in `spec.machineImages` with those
 //! from `providerConfig` (`docs/gardener/providers/README.md#generated-flavors`).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use crate::base::model::cloudprofile::{CloudProfile, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
@@ -20,11 +20,11 @@ pub(crate) fn overwrite_flavors<'t>(
     config: &ProviderImages<'t>,
     derive: DeriveFlavors,
 ) {
-    let mut images: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut images: HashMap<&str, usize> = HashMap::new();
     for (index, image) in core.machine_images.iter().enumerate() {
         images.entry(*image.name).or_insert(index);
     }
-    let mut positions: BTreeMap<(usize, &str), usize> = BTreeMap::new();
+    let mut positions: HashMap<(usize, &str), usize> = HashMap::new();
     for (image_index, image) in core.machine_images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             let key = (image_index, *version.version());

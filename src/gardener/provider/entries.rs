@@ -2,7 +2,7 @@
 //! entry per version and architecture (`docs/gardener/providers/azure.md` and
 //! `docs/gardener/providers/gcp.md`).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -50,7 +50,7 @@ impl<'a, 't> VersionEntries<'a, 't> {
         let flavors = mapping.core_flavors(self.core.version);
         if let Some(entry) = first_with_flavors(&self.entries) {
             let rows = entry.flavors.iter().map(|flavor| mapping.row(flavor));
-            let rows: BTreeSet<_> = rows.collect();
+            let rows: HashSet<_> = rows.collect();
             for flavor in flavors.iter().filter(|flavor| !rows.contains(&flavor.row)) {
                 child.missing_flavor(self.core.of(), flavor, errors);
             }

@@ -1,7 +1,7 @@
 //! Typed validation errors of the provider webhooks.
 
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capabilities;
@@ -372,7 +372,7 @@ impl WebhookErrorKind<'_> {
 #[derive(Debug, Default)]
 pub struct WebhookErrors<'t> {
     found: Vec<WebhookError<'t>>,
-    printed: BTreeSet<(FieldPath, String)>,
+    printed: HashSet<(FieldPath, String)>,
 }
 
 impl<'t> WebhookErrors<'t> {

@@ -1,10 +1,11 @@
 //! Lists an image version's provider flavors or architectures with their regional image references.
 //! Uses the image lookup's data without performing selection.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::architecture_only;
@@ -39,7 +40,7 @@ impl<'t> Catalog<'_, 't> {
         architectures: &[&'t str],
         regions: &[&str],
     ) -> Vec<FlavorListing<'t>> {
-        let mut positions: BTreeMap<ListingKey<'t>, usize> = BTreeMap::new();
+        let mut positions: HashMap<ListingKey<'t>, usize> = HashMap::new();
         let mut lines: Vec<FlavorListing<'t>> = Vec::new();
         let mut add = |region: Option<usize>, region_lines: &[RegionListing<'t>]| {
             for (key, capabilities, artifact) in region_lines {
@@ -84,7 +85,7 @@ impl<'t> Catalog<'_, 't> {
                     .and_then(|capabilities| declared_values(capabilities, ARCHITECTURE).first())
                     .map(|value| value.value)
             };
-            lines.sort_by_key(|line| {
+            lines.stable_sort_by_key(|line| {
                 (
                     line.flavor,
                     line.flavor.is_none().then(|| architecture(line)),
@@ -158,7 +159,7 @@ impl<'t> Catalog<'_, 't> {
             let line = |artifact| ((None, Vec::new(), 0), None, artifact);
             return without_flavors("").map(line).into_iter().collect();
         }
-        let mut occurrences: BTreeMap<Vec<(&'t str, Vec<&'t str>)>, usize> = BTreeMap::new();
+        let mut occurrences: HashMap<Vec<(&'t str, Vec<&'t str>)>, usize> = HashMap::new();
         let mut lines = Vec::new();
         for candidate in self.candidates(image, version, region).unwrap_or_default() {
             let key = match candidate.flavor {

@@ -2,7 +2,7 @@
 //! consistency between `spec.machineImages` and `providerConfig`
 //! (`docs/gardener/providers/README.md#image-mappings`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion,
@@ -475,7 +475,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
         path: &Path<'_>,
         errors: &mut WebhookErrors<'t>,
     ) {
-        let rows: BTreeSet<CapabilityRow<'t>> =
+        let rows: HashSet<CapabilityRow<'t>> =
             provider.iter().map(|flavor| mapping.row(flavor)).collect();
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {

@@ -2,7 +2,7 @@
 //! (`docs/gardener/providers/README.md#merging`). The webhook's output order is random; here,
 //! parent entries come first.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{HashMap, HashSet};
 
 use serde_json::{Map, Value as Json};
 
@@ -46,8 +46,7 @@ pub fn merge_images<'t>(
         keep_last_duplicates(&mut images, |image| *image.name);
         images
     });
-    let positions: BTreeMap<&str, usize> =
-        images.iter().map(|image| *image.name).zip(0..).collect();
+    let positions: HashMap<&str, usize> = images.iter().map(|image| *image.name).zip(0..).collect();
     for image in child_images {
         let Some(&index) = positions.get(*image.name) else {
             images.push(image);
@@ -62,7 +61,7 @@ pub fn merge_images<'t>(
         versions.shrink_to_fit();
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;
-    let in_parent: BTreeSet<&str> = parent.machine_types.iter().map(name).collect();
+    let in_parent: HashSet<&str> = parent.machine_types.iter().map(name).collect();
     let added = child.machine_types.iter();
     let added = added.filter(|machine_type| !in_parent.contains(*machine_type.name));
     let mut machine_types = parent.machine_types.iter().chain(added).copied().collect();
@@ -94,8 +93,8 @@ pub fn lost_entries<'c, 't>(
     merged: &'c ProviderImages<'t>,
     section: &'c ProviderConfigSection<'t>,
 ) -> Vec<LostEntry<'c, 't>> {
-    let mut merged_spans: BTreeSet<(&str, Span)> = BTreeSet::new();
-    let mut merged_versions = BTreeMap::new();
+    let mut merged_spans: HashSet<(&str, Span)> = HashSet::new();
+    let mut merged_versions = HashMap::new();
     for (_, image, version) in merged.entries() {
         merged_spans.insert((*image.name, version.at));
         merged_versions.insert((*image.name, *version.version), version);

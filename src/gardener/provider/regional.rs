@@ -1,7 +1,7 @@
 //! Logic shared by the providers with regional images: aws, openstack, alicloud and stackit
 //! (`docs/gardener/providers/README.md#namespacedcloudprofiles`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
@@ -148,7 +148,7 @@ impl RegionalProvider {
         errors: &mut WebhookErrors<'t>,
     ) {
         let version_id = version.core.of();
-        let mut listed = BTreeSet::new();
+        let mut listed = HashSet::new();
         let mut unmapped = Vec::new();
         for flavor in child.mapping.core_flavors(version.core.version) {
             let mut architectures = child.mapping.architectures(&flavor.capabilities);

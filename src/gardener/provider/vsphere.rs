@@ -2,7 +2,7 @@
 //! (`docs/gardener/providers/vsphere.md`). There is no webhook, so an invalid profile fails when
 //! the controllers read it. Error paths are relative to `providerConfig`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
@@ -158,7 +158,7 @@ fn validate_machine_types<'t>(
     errors: &mut WebhookErrors<'t>,
 ) {
     let listed = mapping.core.machine_types.iter();
-    let listed: BTreeSet<&str> = listed.map(|machine_type| *machine_type.name).collect();
+    let listed: HashSet<&str> = listed.map(|machine_type| *machine_type.name).collect();
     let (path, mut seen) = (Path::new("machineTypeOptions"), BTreeMap::new());
     let options = config.field("machineTypeOptions").list(|entry| entry);
     for (index, entry) in options.iter().enumerate() {

@@ -9,6 +9,7 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::release::{Behavior, GardenerRelease};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
@@ -235,7 +236,7 @@ impl<'a> ProfileCatalog<'a> {
                 versions.push((version::Version::parse(name), name));
             }
         }
-        versions.sort_by(|a, b| b.0.cmp(&a.0));
+        versions.stable_sort_by(|a, b| b.0.cmp(&a.0));
         versions.into_iter().map(|(_, name)| name).collect()
     }
 

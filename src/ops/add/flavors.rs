@@ -5,6 +5,7 @@ use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::uses::EntryKey;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{Matcher, PairVerdict};
@@ -68,6 +69,6 @@ pub(super) fn group_by_selected_flavor(
             machine_types,
         })
         .collect();
-    groups.sort_by(|a, b| (!a.fits, &a.flavors).cmp(&(!b.fits, &b.flavors)));
+    groups.stable_sort_by(|a, b| (!a.fits, &a.flavors).cmp(&(!b.fits, &b.flavors)));
     groups
 }

@@ -7,6 +7,7 @@ use crate::analysis::impact::{ChangeMerger, Impact, ImpactKind};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
+use crate::base::sort::StableSort as _;
 use crate::ops::diff::{ChangeState, ChangedObject, ObjectDetails};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
@@ -49,7 +50,7 @@ pub(super) fn merge_into_parents<'m, 'p>(
     });
     let key =
         |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
-    objects.sort_by(|(a, _), (b, _)| {
+    objects.stable_sort_by(|(a, _), (b, _)| {
         (key(a).cmp(&key(b)))
             .then_with(|| compare_names(a.item, b.item))
             .then_with(|| a.item.source.place().cmp(b.item.source.place()))

@@ -22,7 +22,7 @@ mod unreadable;
 mod unreadable_values;
 mod verdict;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::coverage::Coverage;
@@ -256,7 +256,7 @@ impl<'s> Revisions<'s> {
     /// The files of both revisions and the context, without duplicates.
     #[must_use]
     pub fn texts(&self) -> Vec<&ParsedFile<'s>> {
-        let mut known = BTreeSet::new();
+        let mut known = HashSet::new();
         self.old
             .iter()
             .chain(&self.new)

@@ -1,6 +1,6 @@
 //! Pairs the objects of two revisions, and computes the impacts of each pair.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::impact::harm::classify_changes;
@@ -17,6 +17,7 @@ use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
@@ -129,7 +130,7 @@ fn pair_renamed<'a>(
                 new: Some(after),
                 is_selected: true,
             });
-            pairs.sort_by_key(|pair| pair.item().map(DecodedObject::key));
+            pairs.stable_sort_by_key(|pair| pair.item().map(DecodedObject::key));
         }
     }
 }
@@ -186,12 +187,12 @@ impl<'a> ComparedRevisions<'a> {
     ) -> Vec<ObjectComparison<'a>> {
         let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
         let uses = self.snapshots[1].uses_as_written();
-        let uses_by_id: BTreeMap<ObjectId<'a>, &ProfileUses<'a>> = uses
+        let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> = uses
             .profiles
             .iter()
             .map(|uses| (uses.item.object_id(), uses))
             .collect();
-        let pairs_by_id: BTreeMap<ObjectId<'a>, &ObjectPair<'a>> = pairs
+        let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> = pairs
             .iter()
             .filter_map(|pair| Some((pair.item()?.object_id(), pair)))
             .collect();
@@ -200,7 +201,7 @@ impl<'a> ComparedRevisions<'a> {
         };
         let before = (pairs.iter().any(is_removed))
             .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), pairs));
-        let same_name: BTreeSet<ObjectKey<'a>> = [self.old, self.new]
+        let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
             .collect();
@@ -417,7 +418,7 @@ fn find_orphan_risks<'m>(
     }
     let (_, risks) = impact::profile_changes(old, new, &job.orphans, now);
     let pools = risks.iter().flat_map(|risk| &risk.pools);
-    let at_risk: BTreeSet<_> = pools.map(|pool| pool.at).collect();
+    let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
     let shoots: Vec<_> = (job.orphans.iter().map(|shoot| shoot.new))
         .filter(|shoot| at_risk.contains(&shoot.name_at()))
         .collect();
@@ -540,8 +541,9 @@ impl<'a> OldReferences<'a> {
         };
         let new_users = after.dangling.iter().filter(refers_to_removed);
         referrers.extend(new_users.map(|dangling| dangling.item));
-        referrers
-            .sort_by(|a, b| compare_names(a, b).then_with(|| a.object_id().cmp(&b.object_id())));
+        referrers.stable_sort_by(|a, b| {
+            compare_names(a, b).then_with(|| a.object_id().cmp(&b.object_id()))
+        });
         referrers.dedup_by_key(|item| item.object_id());
         let (shoots, children) = referrers
             .into_iter()

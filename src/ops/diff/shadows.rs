@@ -1,7 +1,7 @@
 //! Detects entries added to a parent that a NamespacedCloudProfile already defines, and therefore
 //! shadows.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
@@ -39,11 +39,11 @@ pub(super) fn find_newly_shadowed_entries(
     }
     // Match findings by child and message, because locations may shift. Unpaired objects are the
     // same in both revisions.
-    let partners: BTreeMap<ObjectId<'_>, ObjectId<'_>> = pairs
+    let partners: HashMap<ObjectId<'_>, ObjectId<'_>> = pairs
         .iter()
         .filter_map(|pair| Some((pair.new?.object_id(), pair.old?.object_id())))
         .collect();
-    let mut known: BTreeMap<(ObjectId<'_>, String), usize> = BTreeMap::new();
+    let mut known: HashMap<(ObjectId<'_>, String), usize> = HashMap::new();
     for (child, finding) in old.find_shadowed_entries(sources, &parents, settings) {
         *known
             .entry((child.object_id(), finding.message))
@@ -88,7 +88,7 @@ impl<'a> RevisionFiles<'_, 'a> {
             .collect();
         let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
         // The rule needs only the CloudProfiles as context.
-        let parents: BTreeSet<FileId> = self
+        let parents: HashSet<FileId> = self
             .items()
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
@@ -114,7 +114,7 @@ impl<'a> RevisionFiles<'_, 'a> {
             },
             ..settings.clone()
         };
-        let mut by_document: BTreeMap<(FileId, usize), Vec<&DecodedObject<'a>>> = BTreeMap::new();
+        let mut by_document: HashMap<(FileId, usize), Vec<&DecodedObject<'a>>> = HashMap::new();
         for child in children {
             let document = (child.file, child.document.index);
             by_document.entry(document).or_default().push(child);

@@ -1,12 +1,13 @@
 //! Excludes unreadable documents, and the objects they may contain, from the comparison. If a
 //! document only lacks a separator or has a misspelled kind, the rest of it is still compared.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
@@ -16,7 +17,7 @@ use crate::check::rules::yaml::IGNORED_CONTENT;
 #[derive(Debug, Default)]
 pub(super) struct HiddenObjects {
     /// Objects with a readable kind, namespace and name.
-    named: BTreeSet<(ObjectKind, String, String)>,
+    named: HashSet<(ObjectKind, String, String)>,
     /// The names of objects of unknown kind.
     unknown_kind_names: BTreeSet<String>,
     may_be_any_object: bool,
@@ -105,7 +106,7 @@ pub(super) fn remove_unreadable(
             }
             hidden.may_be_any_object |= !has_name;
         }
-        let broken: BTreeSet<usize> = unreadable_documents(file)
+        let broken: HashSet<usize> = unreadable_documents(file)
             .filter(|document| is_broken(file, document))
             .map(|document| document.index)
             .collect();
@@ -179,23 +180,23 @@ pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -
         .iter()
         .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)))
         .collect();
-    let affected: BTreeSet<FileId> = documents.iter().map(|(file, _)| *file).collect();
+    let affected: HashSet<FileId> = documents.iter().map(|(file, _)| *file).collect();
     let mut files = files.to_vec();
     files.retain(|file| affected.contains(&file.file));
     let mut findings = lint::check_syntax(sources, files.iter().copied());
     findings.extend(lint::check_unknown_kinds(files.iter().copied()));
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let place = |finding: &Finding| (finding.place.file, finding.place.span.start);
     // Prefer errors to warnings.
     let is_minor = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
-    findings.sort_by_key(|finding| (is_minor(finding), place(finding)));
+    findings.stable_sort_by_key(|finding| (is_minor(finding), place(finding)));
     findings.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         documents.contains(&document) && seen.insert(document)
     });
-    findings.sort_by_key(place);
+    findings.stable_sort_by_key(place);
     findings
 }
 

@@ -1,7 +1,7 @@
 //! Finds unreadable values on which the verdict depends, in changed objects and in their possible
 //! users.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::analysis::landscape::pairing::ObjectId;
@@ -64,7 +64,7 @@ pub(super) fn find_unreadable_values<'a>(
                 values.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
             }
         }
-        let mut seen: BTreeSet<(ObjectId<'a>, FieldPath)> = BTreeSet::new();
+        let mut seen: HashSet<(ObjectId<'a>, FieldPath)> = HashSet::new();
         values.retain(|(item, path)| seen.insert((item.object_id(), path.clone())));
         if !values.is_empty() {
             let name = |(owner, path): &UnreadableValue<'a>| {

@@ -9,6 +9,7 @@ use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
 use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 
 /// The input files.
@@ -171,7 +172,7 @@ pub(crate) fn list_edit_targets(
                 .map(|version| *version.version)
                 .collect(),
         };
-        names.sort_unstable_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
+        names.stable_sort_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
         targets.push(EditTarget {
             file: item.file,
             name: (*item.object.meta.name).to_owned(),

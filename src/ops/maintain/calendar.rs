@@ -1,6 +1,6 @@
 //! Builds and compares the version calendars of profiles.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -127,7 +127,7 @@ pub(crate) fn compare_calendars<'v>(
     new.mark_changes(&old, TimelineChange::Added);
     let differ = |timeline: &&VersionTimeline<'v>| timeline.difference.is_some();
     let timelines = old.timelines.iter().chain(&new.timelines);
-    let lists: BTreeSet<Option<&str>> = timelines
+    let lists: HashSet<Option<&str>> = timelines
         .filter(differ)
         .map(|timeline| timeline.image)
         .collect();
@@ -159,7 +159,7 @@ impl<'v> VersionCalendar<'v> {
 
     /// Marks the versions that differ from `other`. Those missing there are marked with `missing`.
     fn mark_changes(&mut self, other: &Self, missing: TimelineChange) {
-        let others: BTreeMap<_, _> = other.keyed_timelines().into_iter().collect();
+        let others: HashMap<_, _> = other.keyed_timelines().into_iter().collect();
         let keys: Vec<_> = self
             .keyed_timelines()
             .into_iter()
@@ -182,7 +182,7 @@ impl<'v> VersionCalendar<'v> {
     pub(crate) fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.timelines.retain(kept);
         let timelines = self.timelines.iter();
-        let known: BTreeSet<_> = timelines
+        let known: HashSet<_> = timelines
             .map(|timeline| (timeline.image, timeline.version))
             .collect();
         let (transitions, missing_paths) = (&mut self.profile.transitions, &mut self.profile.stuck);

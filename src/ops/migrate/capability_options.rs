@@ -1,6 +1,6 @@
 //! Parses and validates `--capability` and `--set`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
 use super::MigrationFailure;
@@ -162,7 +162,7 @@ fn parse_assignment(text: &str) -> Result<CapabilityAssignment, OptionError> {
 /// Parses comma-separated values.
 fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
     let values = text.split(',').map(str::trim);
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     for value in values.clone() {
         if value.is_empty() {
             return Err(OptionError::EmptyValue);
@@ -232,7 +232,7 @@ impl CapabilityOptions {
                 .flat_map(|known| &known.values)
                 .map(String::as_str)
                 .collect();
-            let mut seen = BTreeSet::new();
+            let mut seen = HashSet::new();
             defined.retain(|value| seen.insert(*value));
             let mut values = assignment.values.iter();
             if let Some(value) = values.find(|value| !seen.contains(value.as_str())) {

@@ -1,6 +1,6 @@
 //! Splits files into documents, so that migrating one profile does not reparse the others.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::{FileId, Source, Sources};
@@ -22,7 +22,7 @@ pub(super) struct SplitDocuments {
     pub inputs: Vec<InputFile>,
     origins: Vec<DocumentOrigin>,
     /// The unit index for each original file and document.
-    units: BTreeMap<(FileId, usize), usize>,
+    units: HashMap<(FileId, usize), usize>,
 }
 
 /// A part of an input.
@@ -39,7 +39,7 @@ impl SplitDocuments {
             sources: sources.clone(),
             inputs: Vec::new(),
             origins: Vec::new(),
-            units: BTreeMap::new(),
+            units: HashMap::new(),
         };
         for (index, input) in inputs.iter().enumerate() {
             let source = sources.get(input.file);

@@ -12,6 +12,7 @@ use super::{MigrationChanges, MigrationFailure};
 use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::analysis::messages;
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
@@ -143,7 +144,7 @@ fn merge_in_section(
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
         let mut ordered = variants.clone();
-        ordered.sort_by_key(|(j, _)| *j != base);
+        ordered.stable_sort_by_key(|(j, _)| *j != base);
         for (j, value) in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             for flavor in tree.items(list) {

@@ -1,6 +1,6 @@
 //! Migrates and verifies all profiles in the input, parents before their NamespacedCloudProfiles.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::documents::{MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
@@ -289,7 +289,7 @@ impl MigrationRun<'_> {
         let manifests = Manifests::new(&primary, &around);
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
         let (primary, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
-        let mut positions: BTreeMap<(FileId, Option<usize>), usize> = BTreeMap::new();
+        let mut positions: HashMap<(FileId, Option<usize>), usize> = HashMap::new();
         let mut known = ParentIndex::new();
         for item in primary.all().into_iter().chain(&around.items) {
             let own = self.units.find(item.file, item.document.index);

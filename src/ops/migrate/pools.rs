@@ -1,6 +1,6 @@
 //! Compares the images of existing worker pools before and after a migration.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::documents::MigrationInputs;
 use crate::analysis::Manifests;
@@ -121,7 +121,7 @@ pub(super) fn verify_pools(
         return None;
     }
     let mut sources = texts.sources.clone();
-    let mut files = BTreeMap::new();
+    let mut files = HashMap::new();
     let inputs: Vec<InputFile> = texts
         .inputs
         .iter()
@@ -133,7 +133,7 @@ pub(super) fn verify_pools(
         })
         .collect();
     let new = parse_files(&sources, &inputs);
-    let mut migrated = BTreeMap::new();
+    let mut migrated = HashMap::new();
     resolve_shoots(
         new.iter().chain(&context),
         &sources,
@@ -223,7 +223,7 @@ fn resolve_shoot<'v>(
 ) -> Vec<(String, PoolImageResult)> {
     let in_deletion = item.object.meta.is_deleted();
     let admitted = profile.admit(shoot, false, in_deletion);
-    let rejected: BTreeSet<usize> = admitted
+    let rejected: HashSet<usize> = admitted
         .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| fault.worker)

@@ -1,6 +1,6 @@
 //! Verifies that a migrated profile selects the same images, and that the API server accepts it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
@@ -400,7 +400,7 @@ fn compare_artifacts(
         .map(|(index, entry)| ((*entry.image.name, *entry.version.version()), index))
         .collect();
     // The old versions that each new version contains.
-    let mut members: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
+    let mut members: HashMap<usize, Vec<(&str, &str)>> = HashMap::new();
     let mut successors = Vec::new();
     for version in old.versions() {
         let name = (*version.image.name, *version.version.version());
@@ -420,7 +420,7 @@ fn compare_artifacts(
         let version_after = &new.versions()[index];
         let name_after = (name.0, *version_after.version.version());
         // Equivalent machine types share their result.
-        let mut results: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
+        let mut results: HashMap<_, ([ArtifactsByRegion; 2], bool)> = HashMap::new();
         for (old_machine, new_machine) in old.machines().iter().zip(new.machines()) {
             let architectures = [old_machine, new_machine].map(defaulted_architecture);
             let rows = (

@@ -1,6 +1,6 @@
 //! Filters the machine types, images and versions of a table.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
 use crate::analysis::messages::{join_truncated, join_with_and};
@@ -321,7 +321,7 @@ fn suggest_name(pattern: &str, noun: &str, names: &[&str]) -> String {
     {
         return format!("did you mean `{name}`?");
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let names = candidates().filter(|name| seen.insert(*name));
     let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
     format!("available {noun}s: {}", join_truncated(names, NAMES, NAMES))

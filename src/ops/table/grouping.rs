@@ -1,5 +1,6 @@
 //! Merges the rows and columns of a table that have the same content.
 
+use crate::base::sort::StableSort as _;
 use std::collections::BTreeMap;
 
 /// Merges each item into the first one with the same key, unless `expand` is set.
@@ -37,7 +38,7 @@ impl<T: Ord> Interner<T> {
     /// Returns the values, indexed by their numbers.
     pub(super) fn into_values(self) -> Vec<T> {
         let mut values: Vec<_> = self.0.into_iter().collect();
-        values.sort_unstable_by_key(|(_, number)| *number);
+        values.stable_sort_by_key(|(_, number)| *number);
         values.into_iter().map(|(value, _)| value).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! Builds the table of provider images by version, flavor and region.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::messages::codes::codes;
 use crate::base::model::lifecycle::CurrentClassification;
@@ -153,7 +153,7 @@ fn fill_cells<'t>(
 
 /// Returns the profile's distinct region names.
 fn list_regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
-    let mut known = BTreeSet::new();
+    let mut known = HashSet::new();
     catalog
         .core()
         .regions

@@ -1,7 +1,7 @@
 //! Fingerprints let CI services recognize a finding after lines have moved. They never depend on
 //! positions.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
@@ -14,7 +14,7 @@ pub(super) fn compute_fingerprints(
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
 ) -> Vec<String> {
-    let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
+    let mut seen: HashMap<u128, usize> = HashMap::new();
     let fingerprint = |finding: &Finding| {
         let file = options.relative_path(sources.get(finding.place.file).name());
         let hash = hash_identity(finding, &file);

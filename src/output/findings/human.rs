@@ -1,6 +1,6 @@
 //! The default format: findings with source excerpts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Label, Severity, Subject};
@@ -162,7 +162,7 @@ fn cause_key(finding: &Finding) -> FindingKey<'_> {
 fn split_by_cause(
     findings: Vec<&Finding>,
 ) -> (Vec<&Finding>, BTreeMap<FindingKey<'_>, Vec<&Finding>>) {
-    let causes: BTreeMap<FindingKey<'_>, Option<FindingKey<'_>>> = findings
+    let causes: HashMap<FindingKey<'_>, Option<FindingKey<'_>>> = findings
         .iter()
         .map(|finding| {
             let cause = finding.cause.as_ref();

@@ -23,6 +23,7 @@ use std::io::{self, Write};
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::lint::{FixCounts, Fixable, LintOutcome, Summary};
 use crate::output::{Document, TerminalOptions};
@@ -280,7 +281,7 @@ pub fn write_details(
 /// Marks the `limit` most severe findings. Among equally severe ones, the first are selected.
 fn select_most_severe(severities: impl Iterator<Item = Severity>, limit: usize) -> Vec<bool> {
     let mut ranking: Vec<_> = severities.map(Reverse).enumerate().collect();
-    ranking.sort_by_key(|(_, severity)| *severity);
+    ranking.stable_sort_by_key(|(_, severity)| *severity);
     let mut selected = vec![false; ranking.len()];
     for (index, _) in ranking.into_iter().take(limit) {
         selected[index] = true;

@@ -1,7 +1,7 @@
 //! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
 //! locations and fixes.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::io::{self, Write};
 
 use serde::Serialize;
@@ -258,7 +258,7 @@ pub(super) fn write(
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
         results.push(converted);
     }
-    let reported_rules: BTreeSet<&str> = outcome
+    let reported_rules: HashSet<&str> = outcome
         .findings
         .iter()
         .map(|finding| finding.rule)

@@ -1,7 +1,7 @@
 //! Implements `--summary`: merges findings that differ only in their Shoot and worker pool names.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
@@ -50,7 +50,7 @@ impl ShootFindingGroup<'_> {
 /// Groups findings at the position of their first occurrence.
 pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup<'_>> {
     let mut groups: Vec<ShootFindingGroup<'_>> = Vec::new();
-    let mut indexes: BTreeMap<(&str, Severity, Cow<'_, str>), usize> = BTreeMap::new();
+    let mut indexes: HashMap<(&str, Severity, Cow<'_, str>), usize> = HashMap::new();
     for (position, finding) in findings.iter().enumerate() {
         let new_group = |message| ShootFindingGroup {
             first: finding,

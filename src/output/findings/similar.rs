@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_text;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 
 /// Up to this many similar findings are shown individually.
@@ -61,7 +62,7 @@ pub(crate) fn group_similar<'a>(
             groups.extend(indexes.into_iter().map(single));
         }
     }
-    groups.sort_by_key(|group| group.index);
+    groups.stable_sort_by_key(|group| group.index);
     groups
 }
 

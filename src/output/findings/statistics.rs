@@ -8,6 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
+use crate::base::sort::StableSort as _;
 use crate::check::lint::{Fixable, LintOutcome};
 use crate::output::findings::{FindingDisplayOptions, describe_fixable};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
@@ -45,7 +46,7 @@ pub(super) fn count_by_rule(findings: &[Finding]) -> Vec<RuleCount<'_>> {
             fixable: Fixable::from_findings(findings.iter().copied()),
         })
         .collect();
-    counts.sort_by_key(|total| Reverse(total.count));
+    counts.stable_sort_by_key(|total| Reverse(total.count));
     counts
 }
 

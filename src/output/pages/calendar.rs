@@ -1,7 +1,7 @@
 //! Draws the version calendar of a profile as an SVG timeline, with the same dates as tables.
 //! Horizontal positions are percentages, so zooming only changes the SVG's width.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use maud::{Markup, html};
 
@@ -177,7 +177,7 @@ struct VersionRow<'c, 'v> {
 fn build_rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
     let mut rows = Vec::new();
     for (part, (heading, calendar)) in parts.iter().enumerate() {
-        let mut missing_paths = BTreeMap::new();
+        let mut missing_paths = HashMap::new();
         for case in &calendar.profile.stuck {
             missing_paths
                 .entry((case.image, case.version))
@@ -526,7 +526,7 @@ fn draw_arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
                 _ => None,
             })
     };
-    let mut places = BTreeMap::new();
+    let mut places = HashMap::new();
     for (index, row) in timelines() {
         let key = (row.part, row.timeline.image, row.timeline.version);
         places.entry(key).or_insert(index);

@@ -1,7 +1,7 @@
 //! The JSON embedded in a profile page: table data, display names and deduplicated cell
 //! explanations.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use serde::Serialize;
 
@@ -190,7 +190,7 @@ impl CellExplanations {
         let mut documents: Vec<Vec<usize>> = Vec::new();
         let mut architectures = Vec::new();
         let mut examples: Vec<usize> = Vec::new();
-        let mut known = BTreeMap::new();
+        let mut known = HashMap::new();
         let count = list_pairs(view).count();
         let unexplained = (count > MAX_EXPLAINED_PAIRS).then(|| describe_too_many_pairs(count));
         for pair in list_pairs(view) {
@@ -247,13 +247,13 @@ impl CellExplanations {
 
     /// Finds the machine types of rows and the versions of columns.
     fn index_axes(&mut self, table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
-        let machines: BTreeMap<(&str, usize), usize> = matcher
+        let machines: HashMap<(&str, usize), usize> = matcher
             .machines()
             .iter()
             .enumerate()
             .map(|(index, machine)| ((*machine.machine_type.name, machine.nth), index))
             .collect();
-        let versions: BTreeMap<(&str, &str, usize), usize> = matcher
+        let versions: HashMap<(&str, &str, usize), usize> = matcher
             .versions()
             .iter()
             .enumerate()
@@ -287,7 +287,7 @@ impl CellExplanations {
         if view.decoded_artifacts().is_none() {
             return;
         }
-        let places: BTreeMap<&str, usize> = view
+        let places: HashMap<&str, usize> = view
             .regions
             .iter()
             .enumerate()

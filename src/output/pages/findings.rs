@@ -5,6 +5,7 @@ use maud::{Markup, html};
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_prose;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::lint::FilteredCounts;
 use crate::output::TerminalOptions;
@@ -30,7 +31,7 @@ pub(super) fn render_findings(
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
-    shown.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    shown.stable_sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     shown.truncate(MAX_FINDINGS);
     let omitted = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.

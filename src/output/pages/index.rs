@@ -1,7 +1,7 @@
 //! Builds the site of `cpcap report`: one page per profile, and an index with each profile's
 //! status.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use maud::{Markup, html};
 use sha2::{Digest, Sha256};
@@ -13,6 +13,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::model::natural::compare_naturally;
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
 use crate::ops::maintain::VersionCalendar;
@@ -175,7 +176,7 @@ pub(crate) fn render_site(
         files.insert(file, render_profiles_page(vec![entry.page], start, options));
     }
     // Worst status first, then by name in natural order.
-    rows.sort_by(|(a, name, _), (b, other, _)| {
+    rows.stable_sort_by(|(a, name, _), (b, other, _)| {
         a.cmp(b).then_with(|| compare_naturally(name, other))
     });
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
@@ -300,7 +301,7 @@ fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<Str
         .iter()
         .map(|entry| safe_file_stem(entry.item.object.namespace(), *entry.item.object.meta.name))
         .collect();
-    let mut numbers: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut numbers: HashMap<&str, usize> = HashMap::new();
     for (name, _) in &plain {
         *numbers.entry(name).or_default() += 1;
     }

@@ -8,6 +8,7 @@ use crate::base::model::natural::natural_all;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_name;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::Document;
@@ -109,7 +110,7 @@ fn render_shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) ->
         .iter()
         .map(|shoot| (shoot.worst_outcome(), shoot))
         .collect();
-    sorted.sort_by(|(a, left), (b, right)| {
+    sorted.stable_sort_by(|(a, left), (b, right)| {
         let [left, right] =
             [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(left, right))

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 use crate::edit::remove_list_item;
@@ -15,7 +15,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for definition in view.vocabulary.definitions() {
         let path = paths::MACHINE_CAPABILITIES.field(*definition.name);
-        let mut first = BTreeMap::new();
+        let mut first = HashMap::new();
         let spans: Vec<_> = definition.values.iter().map(|value| value.span).collect();
         for (k, value) in definition.values.iter().enumerate() {
             let earlier = *first.entry(value.value).or_insert(value.span);

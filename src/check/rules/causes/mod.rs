@@ -4,7 +4,7 @@
 
 mod table;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
@@ -27,7 +27,7 @@ pub fn link_causes<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    let object_files: BTreeMap<SubjectId, FileId> = items
+    let object_files: HashMap<SubjectId, FileId> = items
         .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item.file)))
         .collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
@@ -65,7 +65,7 @@ fn link_inherited(findings: &mut [Finding]) {
     if !findings.iter().any(|finding| finding.inherited) {
         return;
     }
-    let mut parent_errors: BTreeMap<(&str, Place), Vec<usize>> = BTreeMap::new();
+    let mut parent_errors: HashMap<(&str, Place), Vec<usize>> = HashMap::new();
     for (index, finding) in findings.iter().enumerate() {
         if is_error(&finding) && !finding.inherited {
             let key = (finding.rule, finding.place);
@@ -210,11 +210,11 @@ struct ObjectErrors<'f> {
     errors: Vec<LocatedError<'f>>,
     by_rule: BTreeMap<&'static str, Errors>,
     /// The first `Required` error for each field and location.
-    missing: BTreeMap<(&'f [PathStep], Place), usize>,
+    missing: HashMap<(&'f [PathStep], Place), usize>,
     /// The first `Invalid` error for each field, location and rule.
-    unreadable: BTreeMap<(&'f [PathStep], Place, &'static str), usize>,
+    unreadable: HashMap<(&'f [PathStep], Place, &'static str), usize>,
     /// Each rule's errors, indexed by what they can share with a consequence.
-    indexes: BTreeMap<(&'static str, CauseRelation), BTreeMap<RelationKey<'f>, Errors>>,
+    indexes: HashMap<(&'static str, CauseRelation), BTreeMap<RelationKey<'f>, Errors>>,
     /// The remaining budget of edit distance comparisons.
     remaining_comparisons: usize,
 }
@@ -224,9 +224,9 @@ impl<'f> ObjectErrors<'f> {
         let mut object_errors = Self {
             errors: Vec::new(),
             by_rule: BTreeMap::new(),
-            missing: BTreeMap::new(),
-            unreadable: BTreeMap::new(),
-            indexes: BTreeMap::new(),
+            missing: HashMap::new(),
+            unreadable: HashMap::new(),
+            indexes: HashMap::new(),
             remaining_comparisons: MAX_COMPARISONS,
         };
         for (index, located) in all.iter().enumerate() {

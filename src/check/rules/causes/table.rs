@@ -5,7 +5,7 @@ use crate::check::rules::{
 };
 
 /// How a cause is related to its consequence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum CauseRelation {
     /// At the same field, an ancestor or a descendant.
     Near,

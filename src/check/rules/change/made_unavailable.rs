@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -17,7 +17,7 @@ rule!(
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
-    let mut stored: BTreeMap<(VersionOwner<'_>, &str), &ExpirableVersion<'_>> = BTreeMap::new();
+    let mut stored: HashMap<(VersionOwner<'_>, &str), &ExpirableVersion<'_>> = HashMap::new();
     // The last duplicate wins.
     walk::expirable_versions(old.profile, |_, owner, version| {
         stored.insert((owner, *version.version), version);

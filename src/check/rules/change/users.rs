@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::natural::natural_all;
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, messages};
 
 /// Maximum number of objects listed.
@@ -32,7 +33,7 @@ pub(super) fn group_by_entry<'g, 'a>(
         groups.entry(key).or_default().push(conflict);
     }
     for users in groups.values_mut() {
-        users.sort_by(|a, b| compare_names(a.user, b.user));
+        users.stable_sort_by(|a, b| compare_names(a.user, b.user));
     }
     groups.into_values().collect()
 }

@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::path::Path;
@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let regions = spec.field("regions");
-    let without_zones: BTreeSet<&str> = profile
+    let without_zones: HashSet<&str> = profile
         .regions
         .iter()
         .filter(|region| region.zones.is_empty())
@@ -74,7 +74,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let has_unavailable_types = |zone: &&Zone<'_>| {
             !zone.unavailable_machine_types.is_empty() || !zone.unavailable_volume_types.is_empty()
         };
-        let limited: BTreeSet<&str> = region
+        let limited: HashSet<&str> = region
             .zones
             .iter()
             .filter(has_unavailable_types)

@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -29,7 +29,7 @@ fn check_versions<'t>(
     reporter: &mut Reporter<'_>,
 ) {
     // For each parsed version, its first entry and the spellings seen so far.
-    let mut seen: BTreeMap<Version<'t>, (Spanned<&'t str>, BTreeSet<&'t str>)> = BTreeMap::new();
+    let mut seen: HashMap<Version<'t>, (Spanned<&'t str>, BTreeSet<&'t str>)> = HashMap::new();
     for (index, version) in versions.enumerate() {
         let Some(value) = Version::parse(version.value) else {
             continue;

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -11,7 +11,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let mut known = BTreeMap::new();
+    let mut known = HashMap::new();
     walk::machine_images(view.written, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
         if *other == *image.name {

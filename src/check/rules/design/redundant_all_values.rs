@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::{Capability, Flavor};
@@ -85,7 +85,7 @@ fn find_redundant<'a, 't>(
         else {
             return false;
         };
-        let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
+        let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
         // `design/single-value-capability` reports definitions with one value.
         definition.values.len() > 1
             && definition

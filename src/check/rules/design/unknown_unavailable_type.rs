@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let machines = BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name));
     let volumes = BTreeSet::from_iter(profile.volume_types.iter().map(|entry| *entry.name));
     // Report each name once, since it usually appears in several zones.
-    let mut reported = BTreeSet::new();
+    let mut reported = HashSet::new();
     for (index, region) in profile.regions.iter().enumerate() {
         let path = paths::REGIONS.index(index);
         let zones = path.field("zones");

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::finding::ErrorType;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
@@ -17,7 +17,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
-        let mut first = BTreeMap::new();
+        let mut first = HashMap::new();
         for (k, stage) in version.stages().iter().enumerate() {
             let word = stage.classification;
             let (earlier, first_span) = *first.entry(*word).or_insert((k, word.span));

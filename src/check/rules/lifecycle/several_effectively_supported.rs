@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -27,11 +27,10 @@ type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
     walk::version_lists(view.profile, |list, owner, versions| {
-        let rejected: BTreeSet<usize> =
-            supported_overlaps_in(view.item.release(), versions, now, 0)
-                .iter()
-                .map(|overlap| overlap.subject)
-                .collect();
+        let rejected: HashSet<usize> = supported_overlaps_in(view.item.release(), versions, now, 0)
+            .iter()
+            .map(|overlap| overlap.subject)
+            .collect();
         let classified = versions
             .iter()
             .any(|version| version.classification.is_some() || !version.stages().is_empty());

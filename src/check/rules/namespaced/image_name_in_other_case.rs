@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
@@ -14,7 +14,7 @@ rule!(
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let inherited = || family.parent.profile.machine_images.iter();
-    let mut known: BTreeMap<String, _> = inherited()
+    let mut known: HashMap<String, _> = inherited()
         .map(|image| (image.name.to_lowercase(), image.name))
         .collect();
     walk::machine_images(&view.own.child.spec, |path, image| {

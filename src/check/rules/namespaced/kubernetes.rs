@@ -1,6 +1,6 @@
 //! Admission checks for the Kubernetes versions of a NamespacedCloudProfile.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
@@ -36,7 +36,7 @@ pub(super) fn validate_versions(
     family: &MergeResults<'_>,
     now: Time,
 ) -> impl Iterator<Item = KubernetesOverrideError> {
-    let known: BTreeSet<&str> = family
+    let known: HashSet<&str> = family
         .parent
         .profile
         .kubernetes_versions

@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{HashMap, HashSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::version::Version;
@@ -16,8 +16,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     for (path, image, parent) in family.extended_images() {
         let inherited = || parent.versions.iter().map(MachineImageVersion::version);
-        let spellings: BTreeSet<&str> = inherited().map(|version| version.value).collect();
-        let values: BTreeMap<Version<'_>, _> = inherited()
+        let spellings: HashSet<&str> = inherited().map(|version| version.value).collect();
+        let values: HashMap<Version<'_>, _> = inherited()
             .filter_map(|version| Some((Version::parse(version.value)?, version)))
             .collect();
         let list = path.field("versions");

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use serde_json::{Map, Value as Json};
 
@@ -192,7 +192,7 @@ impl ShadowReporter<'_, '_, '_> {
         name: impl Fn(&str) -> String,
         path: &Path<'_>,
     ) {
-        let known: BTreeMap<&str, NamedEntry<'_>> =
+        let known: HashMap<&str, NamedEntry<'_>> =
             parent.map(|named| (*named.name, named)).collect();
         for (index, own) in own.enumerate() {
             let Some(before) = known.get(*own.name) else {

@@ -1,6 +1,6 @@
 //! The view of a NamespacedCloudProfile by itself, and of its merged result.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::parents::{DefaultedChild, MergedChild, ParentProfile};
@@ -96,7 +96,7 @@ impl<'a> MergeResults<'a> {
         &self,
     ) -> impl Iterator<Item = (Path<'static>, &MachineImage<'a>, &MachineImage<'a>)> {
         let inherited = self.parent.profile.machine_images.iter();
-        let inherited: BTreeMap<&str, _> = inherited.map(|image| (*image.name, image)).collect();
+        let inherited: HashMap<&str, _> = inherited.map(|image| (*image.name, image)).collect();
         let images = self.new.uniform.machine_images.iter().enumerate();
         images.filter_map(move |(index, image)| {
             let parent = *inherited.get(*image.name)?;

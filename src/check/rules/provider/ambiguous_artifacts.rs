@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::source::Span;
 use crate::check::rules::provider::{COMPARISONS, entry_path};
@@ -36,7 +36,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         WebhookErrorKind::InParent(key) => Some(key.key()),
         _ => None,
     });
-    let mut skipped: BTreeSet<(&str, &str)> = in_parent.collect();
+    let mut skipped: HashSet<(&str, &str)> = in_parent.collect();
     let layout = BitLayout::new(catalog.vocabulary());
     let mut budget = COMPARISONS;
     for (position, image, version) in view.entries() {

@@ -1,20 +1,20 @@
 //! Machine type availability by region. No provider image is needed where a type is unavailable in
 //! all zones.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use crate::check::rules::ProviderConfigView;
 
 /// The availability of machine classes by region.
 pub(super) struct RegionAvailability<'a> {
     /// For each region, the classes that are unavailable in all its zones.
-    unavailable: BTreeMap<&'a str, BTreeSet<usize>>,
+    unavailable: HashMap<&'a str, BTreeSet<usize>>,
 }
 
 impl<'a> RegionAvailability<'a> {
     /// Reads the zones of a profile.
     pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
-        let mut nowhere = BTreeMap::new();
+        let mut nowhere = HashMap::new();
         for region in view.whole.regions.iter() {
             let lists = region
                 .zones

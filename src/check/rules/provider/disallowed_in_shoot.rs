@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
@@ -107,7 +107,7 @@ fn describe_allowed(allowed: &[&str]) -> String {
     if allowed.is_empty() {
         "remove the value, or allow it in the profile's `providerConfig`".to_owned()
     } else {
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::new();
         format!(
             "`providerConfig` allows {}",
             messages::quoted_short_list(

@@ -1,4 +1,4 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
@@ -32,7 +32,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if !view.provided.provider.lookup.is_known() {
         return;
     }
-    let own: BTreeSet<Span> = view
+    let own: HashSet<Span> = view
         .core
         .machine_images
         .iter()
@@ -112,7 +112,7 @@ fn report(
     cause: LookupFailureKind,
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> FindingBuilder {
-    let classes: BTreeSet<usize> = classes.iter().copied().collect();
+    let classes: HashSet<usize> = classes.iter().copied().collect();
     let machines = view.matcher.machines().iter();
     let machines = machines
         .filter(|machine| classes.contains(&machine.class) && machine.is_usable())

@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::messages::{self, artifacts, bastion as bastion_messages};
 use crate::check::rules::selection::names;
@@ -49,7 +49,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if name.span.is_elsewhere() && version_name.span.is_elsewhere() {
         return;
     }
-    let unavailable: BTreeSet<&str> = regions_without_machine_type(view.whole, *name)
+    let unavailable: HashSet<&str> = regions_without_machine_type(view.whole, *name)
         .map(|region| *region.name)
         .collect();
     let regions: Vec<&str> = view

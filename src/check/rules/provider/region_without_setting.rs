@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
@@ -36,7 +36,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         if has_fallback || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
             continue;
         }
-        let mut listed: BTreeSet<&str> = entries.iter().map(|region| region.value).collect();
+        let mut listed: HashSet<&str> = entries.iter().map(|region| region.value).collect();
         // Another rule reports a region whose name is misspelled.
         for settings in region_setting::find_lists(view)
             .iter()
@@ -87,7 +87,7 @@ fn check_floating_pools(
 ) {
     let pools = config.field("constraints").field("floatingPools");
     let regions = pools.list(|pool| *pool.field("region").string());
-    let served: BTreeSet<&str> = regions.iter().copied().collect();
+    let served: HashSet<&str> = regions.iter().copied().collect();
     // The webhook rejects an empty list, and a pool without a region serves all regions.
     if served.is_empty() || served.contains("") {
         return;

@@ -1,10 +1,11 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::is_location_typo;
 use crate::base::short_strings::strings_equal;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
@@ -29,7 +30,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
     // Each region name with its first location and count.
     let mut regions: Vec<(&str, RegionOccurrences)> = Vec::new();
-    let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut positions: HashMap<&str, usize> = HashMap::new();
     // Fast path: lists usually repeat the same regions in the same order.
     let mut next = 0;
     for (entry, _, version) in view.entries() {
@@ -68,7 +69,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     // Images are often listed for all of a cloud's regions, so one note is enough.
-    foreign.sort_by_key(|(_, occurrences)| occurrences.span);
+    foreign.stable_sort_by_key(|(_, occurrences)| occurrences.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign
             .iter()

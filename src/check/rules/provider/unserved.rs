@@ -1,7 +1,7 @@
 //! Finds the regions and machine classes for which an admitted image version has no provider image.
 
 use std::cell::{Cell, OnceCell};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::check::rules::ProviderConfigView;
 use crate::check::rules::provider::COMPARISONS;
@@ -44,7 +44,7 @@ pub(super) struct LookupChecker<'c, 'a> {
 
 impl<'c, 'a> LookupChecker<'c, 'a> {
     pub(super) fn new(view: &'c ProviderConfigView<'a>, catalog: &'c Catalog<'c, 'a>) -> Self {
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::new();
         let machines = view.matcher.machines().iter();
         let classes = machines
             .filter(|machine| machine.is_usable() && seen.insert(machine.class))
@@ -98,7 +98,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
         version: &str,
         admitted: impl Iterator<Item = &'s MachineRepresentative<'a>>,
     ) -> FailedLookups<'a> {
-        let mut by_architecture: BTreeMap<&str, Vec<Option<LookupFailureKind>>> = BTreeMap::new();
+        let mut by_architecture: HashMap<&str, Vec<Option<LookupFailureKind>>> = HashMap::new();
         let mut failures = FailedLookups::new();
         for MachineRepresentative { machine, .. } in admitted {
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);

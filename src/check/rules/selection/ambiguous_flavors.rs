@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
@@ -43,7 +44,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((_, machine_classes), mut ties) in ambiguities {
-        ties.sort_by_key(|(version, _)| version.version.at());
+        ties.stable_sort_by_key(|(version, _)| version.version.at());
         let Some((version, group)) = ties.first() else {
             continue;
         };

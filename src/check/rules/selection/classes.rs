@@ -4,6 +4,7 @@
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::PathStep;
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
@@ -132,7 +133,7 @@ impl<'a> ProfileClasses<'a> {
             .filter(in_classes)
             .flat_map(|class| class.members.iter().copied())
             .collect();
-        machines.sort_by_key(|machine| machine.machine_type.at);
+        machines.stable_sort_by_key(|machine| machine.machine_type.at);
         machines
     }
 

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::IndexedImageVersion;
@@ -52,7 +53,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for mut duplicates in by_row.into_values() {
-        duplicates.sort_by_key(|(version, _)| version.version.at());
+        duplicates.stable_sort_by_key(|(version, _)| version.version.at());
         let versions: Vec<_> = duplicates.iter().map(|(version, _)| *version).collect();
         if let Some((version, group)) = duplicates.first() {
             reporter.report(report(view, version, group, &versions));

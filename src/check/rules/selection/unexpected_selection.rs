@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::capability::{Bit, CapabilityRow};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
@@ -54,7 +55,7 @@ pub(super) fn group_selections<'a>(
     let groups = groups
         .into_iter()
         .filter_map(|((_, machines), mut selections)| {
-            selections.sort_by_key(|selection| selection.version.version.at());
+            selections.stable_sort_by_key(|selection| selection.version.version.at());
             Some(SelectionGroup {
                 selection: *selections.first()?,
                 versions: selections

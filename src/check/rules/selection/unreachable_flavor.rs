@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::IndexedMachineType;
 
@@ -40,7 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for (cause, mut unselected) in by_cause {
-        unselected.sort_by_key(|entry| (entry.version.version.at(), entry.flavor));
+        unselected.stable_sort_by_key(|entry| (entry.version.version.at(), entry.flavor));
         if let Some(first) = unselected.first().copied() {
             reporter.report(match cause {
                 UnselectedReason::Outranked(..) => {

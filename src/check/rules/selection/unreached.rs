@@ -1,6 +1,6 @@
 //! Flavors that no machine type selects, and why.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::IndexedImageVersion;
@@ -37,7 +37,7 @@ pub(super) fn unselected_flavors<'a>(
     classes: &ProfileClasses<'a>,
     class: &VersionClass<'a>,
 ) -> Vec<(UnselectedReason<'a>, usize, Option<usize>)> {
-    let mut chosen = BTreeSet::new();
+    let mut chosen = HashSet::new();
     for machine in classes.machines() {
         match classes.selected(machine, class) {
             SelectionOutcome::Nothing => {}

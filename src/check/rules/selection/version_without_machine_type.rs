@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
+use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::IndexedImageVersion;
 
@@ -70,7 +71,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((unusable, _), (nearest, mut versions)) in groups {
-        versions.sort_by_key(|version| version.version.at());
+        versions.stable_sort_by_key(|version| version.version.at());
         reporter.report(report(&classes, &nearest, &versions, unusable));
     }
 }

@@ -1,6 +1,6 @@
 //! The updates planned for the next maintenance window, shared by the maintenance rules.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::{self, PoolContext};
@@ -36,7 +36,7 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
         return Vec::new();
     };
     let (cluster, plan) = (&planned.cluster, &planned.plan);
-    let rejected: BTreeSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
+    let rejected: HashSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
     let mut updates = Vec::new();
     let mut add = |pool, image, version, index, outcome: &'v Outcome<'a>| {
         if outcome.cause().is_some() {

@@ -5,6 +5,7 @@ use std::fmt;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Cursor;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, ObjectView};
 use crate::gardener::apply::{defaults_size, managed_fields_size};
@@ -112,7 +113,7 @@ fn measure_parts(item: &DecodedObject<'_>) -> Vec<MeasuredPart> {
         whole("volume types", "spec.volumeTypes", "volumeTypes"),
     ];
     parts.retain(|part| part.size > 0);
-    parts.sort_by_key(|part| std::cmp::Reverse(part.size));
+    parts.stable_sort_by_key(|part| std::cmp::Reverse(part.size));
     parts
 }
 

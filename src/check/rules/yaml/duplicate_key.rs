@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::landscape::separators;
 use crate::base::source::Span;
@@ -17,7 +17,7 @@ rule!(
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let manifests = separators::unseparated_manifests(view.document, view.text);
-    let merged: BTreeSet<Span> = manifests
+    let merged: HashSet<Span> = manifests
         .iter()
         .flat_map(|manifest| &manifest.repeats)
         .copied()

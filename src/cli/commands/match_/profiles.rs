@@ -7,6 +7,7 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingPa
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
@@ -86,7 +87,7 @@ impl ProfileSource {
             }
         }
         // Restore the input order.
-        profiles.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
+        profiles.stable_sort_by_key(|profile| (profile.item.file, profile.item.document.index));
         if profiles.is_empty() && orphans.is_empty() {
             return Err(CliError::input(self.describe_no_profile(landscape)));
         }

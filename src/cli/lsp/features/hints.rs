@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line as clean;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::SelectionOutcome;
 use crate::ops::resolve::{ResolvedPool, ResolvedShoot, ResolvedValue};
@@ -44,7 +45,7 @@ pub fn hints(
         }
     }
     hints.retain(|hint| touches_cursor(span, hint.offset));
-    hints.sort_by_key(|hint| hint.offset);
+    hints.stable_sort_by_key(|hint| hint.offset);
     let hint = |hint: PendingHint| InlayHint {
         position: analysis.positions.position(hint.offset),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),

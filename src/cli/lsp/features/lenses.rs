@@ -1,6 +1,6 @@
 //! Code lenses that count the Shoots using each profile entry.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use lsp_types::{CodeLens, Command};
 
@@ -22,7 +22,7 @@ pub fn lenses(analysis: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
         else {
             continue;
         };
-        let counts: BTreeMap<_, usize> = profile
+        let counts: HashMap<_, usize> = profile
             .entries
             .iter()
             .map(|entry| {

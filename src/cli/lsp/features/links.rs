@@ -8,6 +8,7 @@ use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
 use super::workspace_edit::DocumentUris;
 use crate::analysis::landscape::DecodedObject;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::check::rules;
 use crate::check::suppress::SuppressionIndex;
@@ -54,7 +55,7 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
         link.tooltip = Some(format!("Documentation for {}", rule.name));
         links.push((selector.span, link));
     }
-    links.sort_by_key(|(span, _)| *span);
+    links.stable_sort_by_key(|(span, _)| *span);
     links.into_iter().map(|(_, link)| link).collect()
 }
 

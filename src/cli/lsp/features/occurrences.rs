@@ -5,12 +5,13 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, UsageIndex};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema::{Shape, root};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use crate::output::schemas;
 
 /// Something that a profile defines and other fields can reference.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum ProfileSymbol<'t> {
     MachineType(&'t str),
     VolumeType(&'t str),
@@ -145,7 +146,7 @@ pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOcc
     collector.visit_node(item.object.node, shape);
     collector
         .occurrences
-        .sort_by_key(|occurrence| occurrence.span);
+        .stable_sort_by_key(|occurrence| occurrence.span);
     collector.occurrences
 }
 

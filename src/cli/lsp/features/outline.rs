@@ -8,6 +8,7 @@ use super::positions::touches_cursor;
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::ParsedFile;
 use crate::base::sanitize::escape_name;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
@@ -153,7 +154,7 @@ pub fn folds(analysis: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
             }
         }
     }
-    ranges.sort_by_key(|fold| (fold.start_line, fold.end_line));
+    ranges.stable_sort_by_key(|fold| (fold.start_line, fold.end_line));
     ranges.dedup();
     ranges
 }
@@ -184,7 +185,7 @@ pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<
                 let mut enclosing: Vec<Span> = enclosing
                     .filter(|span| touches_cursor(*span, byte))
                     .collect();
-                enclosing.sort_by_key(|span| std::cmp::Reverse(span.len()));
+                enclosing.stable_sort_by_key(|span| std::cmp::Reverse(span.len()));
                 spans.extend(enclosing);
                 spans.dedup();
             }

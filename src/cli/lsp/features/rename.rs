@@ -1,6 +1,6 @@
 //! Renames a profile entry and all references to it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt;
 
 use lsp_types::{Range, WorkspaceEdit};
@@ -238,7 +238,7 @@ fn new_errors(
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();
-    let old_errors: BTreeSet<_> = lint(analysis.sources, &old).iter().map(key).collect();
+    let old_errors: HashSet<_> = lint(analysis.sources, &old).iter().map(key).collect();
     let findings = lint(after, &new);
     let mut new_errors = findings.iter().filter(|finding| {
         let document = (old_of(finding.place.file), finding.subject.document);

@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
+use crate::base::sort::StableSort as _;
 use crate::base::yaml::NodeId;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::validation::Extension;
@@ -181,7 +182,8 @@ fn rank_versions(
 ) -> Vec<CompletionCandidate> {
     let now = analysis.settings.now;
     versions.retain(|version| version.classification_at(now) != Classification::Expired);
-    versions.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
+    versions
+        .stable_sort_by_key(|version| version.classification_at(now) != Classification::Supported);
     let named = |version: &&ExpirableVersion<'_>| {
         let detail = version.classification_at(now).as_str().to_owned();
         ((*version.version).to_owned(), Some(detail))

@@ -11,7 +11,7 @@ mod offers;
 mod resolve;
 mod strategy;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{
@@ -242,7 +242,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Returns the distinct regions in which an image version is mapped.
     #[must_use]
     pub fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::new();
         self.entries(image, version)
             .flatten()
             .flat_map(|entry| entry.mappings())

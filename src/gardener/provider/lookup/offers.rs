@@ -1,7 +1,7 @@
 //! Batched image lookups. A version's regional candidates are computed once and reused for all
 //! machine types, with the same results as individual lookups.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
@@ -47,7 +47,7 @@ impl<'a, 't> Catalog<'a, 't> {
         regions: &[&'r str],
     ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
         let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
-        let mut by_rows: BTreeMap<(bool, Vec<usize>), usize> = BTreeMap::new();
+        let mut by_rows: HashMap<(bool, Vec<usize>), usize> = HashMap::new();
         let mut row_cache = RowCache::new(&self.layout);
         let grouped_regions = if self.is_by_flavor() { regions } else { &[] };
         for (position, region) in grouped_regions.iter().enumerate() {

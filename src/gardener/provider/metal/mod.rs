@@ -4,7 +4,7 @@
 
 pub(crate) mod shoots;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
@@ -104,7 +104,7 @@ fn validate_controller_versions<'t>(
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
 ) {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     for entry in versions.list(|entry| entry).iter() {
         let (version, classification) = (
             entry.field("version").string(),

@@ -2,7 +2,7 @@
 
 mod unnamed_versions;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
@@ -107,10 +107,10 @@ fn find_duplicate_shoots<'a>(
     let shoots = changed
         .values()
         .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
-    let by_key: BTreeMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
+    let by_key: HashMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
     let others = revisions.context.items.iter();
     let others = others.chain(revisions.new.items.iter().filter(|_| is_one_landscape));
-    let mut reported = BTreeSet::new();
+    let mut reported = HashSet::new();
     let duplicates = others.filter_map(|other| {
         let item = *by_key.get(&other.key())?;
         let is_beside = item.source.is_beside(other.source);

@@ -1,6 +1,6 @@
 //! Finds removed versions that existing Shoots may be running without specifying them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
@@ -94,7 +94,7 @@ fn index_unresolved_shoots<'a>(
     revisions: &ComparedRevisions<'a>,
 ) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
     let sources = revisions.sources;
-    let added: BTreeSet<ObjectId<'a>> = pairs
+    let added: HashSet<ObjectId<'a>> = pairs
         .iter()
         .filter(|pair| pair.state == ChangeState::Added)
         .filter_map(|pair| Some(pair.new?.object_id()))

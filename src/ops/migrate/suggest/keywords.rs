@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{CapabilitySuggestion, SuggestionContext, is_built_in};
 use crate::analysis::messages;
+use crate::base::sort::StableSort as _;
 use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
 use crate::ops::migrate::CapabilitySpec;
 
@@ -71,7 +72,7 @@ impl CapabilityKeywords {
     fn from_well_known(well_known: &WellKnownCapability, is_assigned: bool) -> Self {
         // If the value of unsuffixed versions is preferred, a merge does not change their images.
         let mut values = to_strings(well_known.values);
-        values.sort_by_key(|value| value != well_known.plain);
+        values.stable_sort_by_key(|value| value != well_known.plain);
         let keywords = well_known.words.iter();
         Self {
             capability: CapabilitySpec {

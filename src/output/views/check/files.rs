@@ -2,6 +2,7 @@
 
 use super::CheckReport;
 use crate::base::sanitize::escape_line;
+use crate::base::sort::StableSort as _;
 use crate::ops::changed_files::FileDecision;
 use crate::output::runner_commands::escape_runner_commands;
 
@@ -9,7 +10,7 @@ impl CheckReport {
     /// Lists each changed file with its decision, starting with those that were not checked.
     pub(crate) fn files_text(&self) -> String {
         let mut files: Vec<_> = self.files.iter().collect();
-        files.sort_by_key(|file| file.decision);
+        files.stable_sort_by_key(|file| file.decision);
         let mut text = "\nChanged files\n".to_owned();
         for file in &files {
             let decision = match file.decision {

@@ -4,6 +4,7 @@ use super::messages::{MAX_NAMES, list_shoots};
 use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::ops::assessment::{Category, Verdict};
 
@@ -234,7 +235,7 @@ impl ReportEntry {
     pub(crate) fn group_by_object<'e>(entries: &[&'e Self]) -> Vec<(&'e str, Vec<&'e Self>)> {
         let mut groups = group_by_key(entries.iter().map(|&entry| (entry.object.as_str(), entry)));
         // Entries without a heading come first, so that they do not appear to belong to an object.
-        groups.sort_by_key(|(object, _)| !object.is_empty());
+        groups.stable_sort_by_key(|(object, _)| !object.is_empty());
         groups
     }
 }

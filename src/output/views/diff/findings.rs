@@ -7,6 +7,7 @@ use crate::analysis::impact::AffectedPool;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::qualified_name;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{Place, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::{AssessedItem, Category};
@@ -140,7 +141,7 @@ pub(crate) fn build_annotations(findings: &[ReportFinding], sources: &Sources) -
         findings: findings.collect(),
         ..LintOutcome::default()
     };
-    outcome.findings.sort_by_key(|finding| finding.place);
+    outcome.findings.stable_sort_by_key(|finding| finding.place);
     outcome.files = (outcome.findings.iter())
         .map(|finding| finding.place.file)
         .collect();

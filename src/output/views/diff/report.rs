@@ -11,6 +11,7 @@ use super::{
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::rules;
 use crate::ops::assessment::{AssessedItem, Assessment, Category, ItemContent};
@@ -86,7 +87,7 @@ impl ChangeReport {
     /// Returns the sections that have entries, in display order.
     pub(crate) fn sections(&self) -> Vec<(Category, Vec<&ReportEntry>)> {
         let mut entries: Vec<_> = self.entries.iter().collect();
-        entries.sort_by_key(|entry| entry.section);
+        entries.stable_sort_by_key(|entry| entry.section);
         let sections = entries.chunk_by(|a, b| a.section == b.section);
         sections
             .map(|entries| (entries[0].section, entries.to_vec()))

@@ -1,6 +1,6 @@
 //! Describes risks: what happens, the edit that causes it, and the affected Shoots.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use super::context::{ReportContext, object_finding};
 use super::impacts::ChangeDescription;
@@ -11,6 +11,7 @@ use crate::analysis::impact::ImpactCause;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::ops::assessment::{
     AssessedItem, AssessedRisk, Category, CauseId, ItemContent, RiskDecision, RiskEffect,
@@ -222,7 +223,7 @@ fn describe_effects<'a>(
         }
     });
     let mut texts: Vec<_> = texts.collect();
-    texts.sort_by_key(|effect| (effect.kind, !effect.is_edit));
+    texts.stable_sort_by_key(|effect| (effect.kind, !effect.is_edit));
     // An edit that is harmful in itself stands for the other effects of its kind.
     texts.dedup_by(|next, first| {
         !expand && first.is_edit && !next.is_edit && first.kind == next.kind
@@ -239,7 +240,7 @@ fn add_further_effects(
 ) {
     let count = effects.len();
     if !expand && count > MAX_EFFECTS {
-        let mut kinds = BTreeSet::from([first]);
+        let mut kinds = HashSet::from([first]);
         effects.retain(|(kind, _)| kinds.insert(*kind));
     }
     let omitted = count - effects.len();

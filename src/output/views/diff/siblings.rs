@@ -9,6 +9,7 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::model::natural::compare_naturally;
+use crate::base::sort::StableSort as _;
 
 /// Up to this many edits of the same kind are listed individually.
 pub(super) const MAX_UNGROUPED: usize = 3;
@@ -87,7 +88,9 @@ impl<'a> CombinedChange<'a> {
         let all = || siblings.iter();
         change.images = collect_distinct(all().flat_map(|other| other.images.iter().copied()));
         change.regions = collect_distinct(all().flat_map(|other| other.regions.iter().copied()));
-        change.regions.sort_by(|a, b| compare_naturally(a, b));
+        change
+            .regions
+            .stable_sort_by(|a, b| compare_naturally(a, b));
         let moves = combine_replacements(siblings, &change.images);
         if let ImpactDetail::NoArtifact(_, replacements) | ImpactDetail::Artifact(replacements) =
             &mut change.what

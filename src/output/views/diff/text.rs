@@ -1,6 +1,7 @@
 //! Renders the report for a terminal.
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
+use crate::base::sort::StableSort as _;
 use crate::ops::assessment::Category;
 use crate::output::{Color, Document, ListMarker, StyledText, TextStyle};
 
@@ -42,7 +43,7 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
     let mut entries = entries.to_vec();
     if entries.len() > limit {
         // Additions matter least, so they are omitted first.
-        entries.sort_by_key(|entry| entry.marker == EntryMarker::Added);
+        entries.stable_sort_by_key(|entry| entry.marker == EntryMarker::Added);
     }
     let (shown, omitted) = entries.split_at(limit.min(entries.len()));
     for (object, entries) in ReportEntry::group_by_object(shown) {

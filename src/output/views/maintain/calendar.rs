@@ -1,8 +1,9 @@
 //! Builds the tables below the HTML version calendar.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::impact::format_lifecycle;
+use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{TimelineChange, VersionCalendar, VersionTimeline};
 use crate::output::views::maintain::document::{describe_scope, version_cells};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -29,7 +30,7 @@ impl VersionCalendar<'_> {
         if timelines.is_empty() {
             return out;
         }
-        timelines.sort_by_key(|timeline| timeline.expiration);
+        timelines.stable_sort_by_key(|timeline| timeline.expiration);
         out.wrapped(
             0,
             "When a version expires, maintenance force-updates the Shoots that run it. \
@@ -74,7 +75,7 @@ type Row<'c, 'v> = (
 /// The versions that differ between two revisions, list by list.
 pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
     let (before, after) = (old.keyed_timelines(), new.keyed_timelines());
-    let others: BTreeMap<_, _> = before.iter().copied().collect();
+    let others: HashMap<_, _> = before.iter().copied().collect();
     let is_removed = |(_, timeline): &&(_, &VersionTimeline<'_>)| {
         timeline.difference == Some(TimelineChange::Removed)
     };
@@ -91,12 +92,12 @@ pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> 
             .filter(is_removed)
             .map(|(_, timeline)| (Some(*timeline), None)),
     );
-    let mut lists: BTreeMap<Option<&str>, usize> = BTreeMap::new();
+    let mut lists: HashMap<Option<&str>, usize> = HashMap::new();
     for timeline in new.timelines.iter().chain(&old.timelines) {
         let next = lists.len();
         lists.entry(timeline.image).or_insert(next);
     }
-    rows.sort_by_key(|(before, after)| {
+    rows.stable_sort_by_key(|(before, after)| {
         let timeline = after.or(*before)?;
         lists.get(&timeline.image).copied()
     });

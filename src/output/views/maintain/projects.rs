@@ -1,6 +1,6 @@
 //! Lists the updates of a fleet by project, with the people to notify.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::analysis::messages::pluralize;
 use crate::analysis::projects::Projects;
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::ops::maintain::MaintenanceForecast;
 use crate::output::csv::write_record;
 use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
@@ -63,7 +64,7 @@ impl<'a> ProjectUpdates<'a> {
             });
         }
         let projects = by_project.into_iter().map(|((name, owner), mut shoots)| {
-            shoots.sort_by_key(|shoot| (shoot.namespace, shoot.name));
+            shoots.stable_sort_by_key(|shoot| (shoot.namespace, shoot.name));
             AffectedProject {
                 name,
                 owner,
@@ -87,7 +88,7 @@ impl<'a> ProjectUpdates<'a> {
                 out.wrapped(0, format!("Owner: {owner}"));
             }
             out.push(DocumentBlock::Table(project.table()));
-            let mut explained = BTreeSet::new();
+            let mut explained = HashSet::new();
             for (_, update) in project.updates() {
                 for reason in &update.reasons {
                     if explained.insert((update.image, update.from, *reason)) {

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
 use crate::output::views::maintain::nodes::{write_nodes, write_omitted};
 use crate::output::views::maintain::projects::ProjectUpdates;
@@ -102,7 +103,7 @@ impl<'a> MaintenanceSummary<'a> {
                     .extend(update.reasons.into_iter().filter(is_new));
             }
         }
-        groups.sort_by_key(|group| {
+        groups.stable_sort_by_key(|group| {
             (
                 Reverse(group.outcome),
                 group.date,

@@ -1,6 +1,7 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
 use crate::analysis::messages::{artifacts, group_by_key};
+use crate::base::sort::StableSort as _;
 use crate::gardener::matching::PairVerdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
@@ -133,7 +134,7 @@ pub(crate) fn render_by_machine_type(
         }
     }
     lines_by_machine.retain(|(lines, _)| !lines.is_empty());
-    lines_by_machine.sort_by_key(|(_, machine)| *machine);
+    lines_by_machine.stable_sort_by_key(|(_, machine)| *machine);
     let is_empty = lines_by_machine.is_empty();
     for (lines, machines) in group_by_key(lines_by_machine) {
         let names = machines

@@ -16,11 +16,12 @@ mod query;
 mod regions;
 mod versions;
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::path::FieldPath;
 use crate::base::sanitize::escape_line;
+use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
 };
@@ -204,7 +205,7 @@ pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
             }
         }
         // Duplicate entries in the profile would repeat a line.
-        let mut known = BTreeSet::new();
+        let mut known = HashSet::new();
         for line in lines.lines().filter(|line| known.insert(*line)) {
             out.push_str(line);
             out.push('\n');
@@ -240,7 +241,7 @@ fn quiet_versions(
     let mut machines: Vec<_> = groups
         .flat_map(|group| group.machines.iter().map(move |machine| (group, machine)))
         .collect();
-    machines.sort_by_key(|(_, machine)| **machine);
+    machines.stable_sort_by_key(|(_, machine)| **machine);
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
         let name = if columns.machine_type {

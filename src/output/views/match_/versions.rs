@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
+use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, IndexedImageVersion, Matcher};
 use crate::output::views::match_::printer::{MatchStatus, version_name};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView};
@@ -52,7 +53,7 @@ pub(super) fn write(
             states.push(state);
         }
     }
-    states.sort_by_key(|state| display_rank(*state));
+    states.stable_sort_by_key(|state| display_rank(*state));
     for state in states {
         let group: Vec<usize> = list
             .versions

@@ -1,6 +1,6 @@
 //! The CSV format of `table`: one RFC 4180 record per cell.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::io::{self, BufWriter, Write};
 
 use crate::ops::table::{
@@ -97,7 +97,7 @@ fn write_artifacts(
             .first()
             .filter(|artifact| artifact.regions.is_empty())
     };
-    let mut by_region: BTreeMap<&str, &RegionalArtifact<'_>> = BTreeMap::new();
+    let mut by_region: HashMap<&str, &RegionalArtifact<'_>> = HashMap::new();
     for artifact in &listed.artifacts {
         by_region.extend(artifact.regions.iter().map(|region| (*region, artifact)));
     }

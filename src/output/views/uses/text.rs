@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::analysis::uses::{EntryKind, EntryPresence, EntryUsage, ProfileUses};
+use crate::base::sort::StableSort as _;
 use crate::output::views::uses::{UsageFilter, UsesView, messages};
 use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
 
@@ -45,7 +46,7 @@ fn write_used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Docu
         .filter(|entry| !entry.users.is_empty())
         .map(|entry| (entry, styled_name(entry)))
         .collect();
-    used.sort_by_key(|(entry, _)| entry.key.what);
+    used.stable_sort_by_key(|(entry, _)| entry.key.what);
     let column = used
         .iter()
         .map(|(_, name)| name.width())

@@ -1,6 +1,6 @@
 //! The text format of `verbs`.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use super::{RequiredVerbs, spelling_note};
 use crate::analysis::messages;
@@ -14,7 +14,7 @@ pub(crate) fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
     if objects.is_empty() {
         return document;
     }
-    let mut counts = BTreeMap::new();
+    let mut counts = HashMap::new();
     for required in objects {
         *counts.entry(required.item.key()).or_insert(0) += 1;
     }
