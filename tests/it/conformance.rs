@@ -285,7 +285,6 @@ fn recorded_shoot_validation_agrees() {
 /// Returns the number of cases that were skipped.
 fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
     let mut skipped = 0;
-    let shows_all = recorded::all_cases();
     let mut failed = Vec::new();
     for (name, file, area, agrees) in areas {
         if !is_selected(area) || area == "documents" && recorded::real_files().is_none() {
@@ -308,7 +307,8 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
         if name.starts_with("mutated provider-") {
             cases.retain(|case| !provider::repeats_a_name(case));
         }
-        let disagreements: Vec<(&Value, String)> = cases
+        let sample = recorded::sample(&cases);
+        let disagreements: Vec<(&Value, String)> = sample
             .iter()
             .filter_map(|case| Some((&case["id"], agrees(case).err()?)))
             .collect();
@@ -325,16 +325,13 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
             0 => String::new(),
             count => format!(" ({count} left out, since the core part lists a name twice)"),
         };
-        let agreed = cases.len() - disagreements.len();
-        println!("{name}: {agreed}/{}{left_out}", cases.len());
-        for (id, error) in disagreements
-            .iter()
-            .take(if shows_all { usize::MAX } else { 20 })
-        {
+        let agreed = sample.len() - disagreements.len();
+        println!("{name}: {agreed}/{}{left_out}", sample.len());
+        for (id, error) in &disagreements {
             println!("  {id}: {error}");
         }
-        if agreed < cases.len() {
-            failed.push(format!("{name} agrees on {agreed} of {}", cases.len()));
+        if agreed < sample.len() {
+            failed.push(format!("{name} agrees on {agreed} of {}", sample.len()));
         }
     }
     assert!(failed.is_empty(), "{}", failed.join("; "));

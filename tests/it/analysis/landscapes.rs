@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT, without};
-use crate::common::{Dir, formats, formats_but};
+use crate::common::{Dir, formats, formats_but, recorded};
 use serde_json::Value;
 
 /// The files of a landscape.
@@ -104,8 +104,8 @@ impl Change {
         }
     }
 
-    /// The verdict of `diff`. Asserts that it is the same for every way to compare and every
-    /// format.
+    /// The verdict of `diff`. Asserts that it is the same for every way to compare, and in the
+    /// default format or, with all cases, every format.
     pub fn verdict(&self, paths: &[&str], args: &[&str]) -> (String, i32, Value) {
         let git = self.verdict_of(
             &self.repository,
@@ -141,7 +141,10 @@ impl Change {
             json.exit.code(),
         );
         assert_eq!(report["exitCode"].as_u64(), Some(code as u64));
-        for format in formats_but("diff", &["json"]) {
+        for format in formats_but("diff", &["json"])
+            .into_iter()
+            .step_by(recorded::step(8))
+        {
             let ran = run_diff(&format);
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;

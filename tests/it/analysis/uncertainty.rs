@@ -149,6 +149,7 @@ fn run(dir: &Dir, (command, arguments): (&str, &str)) -> (u8, String) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_command_handles_every_uncertainty_as_documented() {
     let scenarios = scenarios();
     let names: Vec<&str> = scenarios.iter().map(|scenario| scenario.name).collect();

@@ -777,7 +777,7 @@ fn colours_and_notes() {
 fn truncated_input() {
     let dir = Dir::with(&[("parent.yaml", PARENT)]);
     for end in (0..CHILD.len())
-        .step_by(29)
+        .step_by(29 * crate::common::recorded::step(5))
         .filter(|end| CHILD.is_char_boundary(*end))
     {
         dir.write("child.yaml", &CHILD[..end]);
@@ -802,7 +802,7 @@ fn truncated_input() {
         );
         documents(&dir.run(&["verbs", "--rbac", "child.yaml"]).stdout);
     }
-    for end in (0..PARENT.len()).step_by(29) {
+    for end in (0..PARENT.len()).step_by(29 * crate::common::recorded::step(5)) {
         let dir = Dir::with(&[("parent.yaml", &PARENT[..end]), ("child.yaml", CHILD)]);
         documents(
             &dir.run(&[

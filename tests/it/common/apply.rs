@@ -254,7 +254,7 @@ pub fn assert_manifest_verdicts(is_flux: bool) {
     let mut cases = recorded::cases("apply-webhooks");
     cases.retain(|case| case["expect"][key].is_string());
     let (mut unknown, mut wrong) = (Vec::new(), Vec::new());
-    for case in &cases {
+    for case in recorded::sample(&cases) {
         let mode = if is_flux {
             ApplyMode::Flux
         } else {

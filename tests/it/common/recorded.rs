@@ -240,9 +240,18 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
     }
 }
 
-/// Every case of a recording, or every eighth in a debug build.
+/// Every eighth case of a recording, unless all cases run.
 pub fn sample_cases(name: &str) -> Vec<Value> {
     cases(name).into_iter().step_by(step(8)).collect()
+}
+
+/// About 20 evenly spaced cases, unless all cases run or `CPCAP_CONFORMANCE` names the recordings.
+pub fn sample(cases: &[Value]) -> Vec<&Value> {
+    let interval = match is_overridden() {
+        true => 1,
+        false => step(cases.len().div_ceil(20).max(1)),
+    };
+    cases.iter().step_by(interval).collect()
 }
 
 /// Whether to run all cases. Tests run a sample unless `CPCAP_ALL_CASES` is set.
@@ -250,9 +259,9 @@ pub fn all_cases() -> bool {
     std::env::var_os("CPCAP_ALL_CASES").is_some()
 }
 
-/// The sampling interval: 1 when all cases run, otherwise `slow_build_factor`.
-pub fn step(slow_build_factor: usize) -> usize {
-    if all_cases() { 1 } else { slow_build_factor }
+/// The sampling interval: 1 when all cases run, otherwise `interval`.
+pub fn step(interval: usize) -> usize {
+    if all_cases() { 1 } else { interval }
 }
 
 /// The directory of third-party manifests named by `CPCAP_REAL`, for tests that can use more input.

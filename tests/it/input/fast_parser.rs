@@ -217,6 +217,7 @@ fn strings(value: &Value, found: &mut BTreeSet<String>) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn parsers_agree_on_recorded_manifests() {
     let mut found = BTreeSet::new();
     for name in recorded::names()

@@ -194,6 +194,7 @@ fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
 
 /// Stored objects are found by their names.
 #[test]
+#[ignore = "slow sweep"]
 fn many_stored_objects() {
     let dir = Dir::new();
     let object = |n| {

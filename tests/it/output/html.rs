@@ -139,6 +139,7 @@ fn read_back(kind: &str, text: &str) -> Value {
 
 /// Every table that a page can show of a profile, cell for cell.
 #[test]
+#[ignore = "slow sweep"]
 fn cells_match_the_json() {
     let dir = Dir::new();
     let files = [

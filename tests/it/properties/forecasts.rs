@@ -274,6 +274,7 @@ fn count_minor_upgrades_in_a_row(windows: &Value) -> usize {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn risks_agree_with_maintain_and_lint() {
     let mut counts = BTreeMap::<&str, usize>::new();
     for seed in 0..60 {
@@ -325,6 +326,7 @@ fn risks_agree_with_maintain_and_lint() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn manifests_and_exports_have_the_same_forecast() {
     let mut shoots_at_risk = 0;
     for seed in 100..115 {

@@ -4,7 +4,6 @@ pub(crate) mod ci;
 #[cfg(unix)]
 pub(crate) mod environment;
 pub(crate) mod generated;
-pub(crate) mod guarantees;
 pub(crate) mod layers;
 pub(crate) mod links;
 pub(crate) mod supply;

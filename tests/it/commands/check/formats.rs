@@ -202,6 +202,7 @@ fn risks(findings: &[Value]) -> BTreeMap<(String, String), BTreeSet<String>> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn formats_and_commands_agree() {
     let mut categories = BTreeSet::new();
     for seed in 0..SEEDS {

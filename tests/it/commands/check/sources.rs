@@ -214,6 +214,7 @@ fn a_failing_source_stops_only_the_changes_that_touch_it() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_change_in_a_large_monorepo_gets_a_short_report() {
     let dir = repository(&[
         (

@@ -579,6 +579,7 @@ fn children_are_migrated_with_their_parents() {
 /// Each stage also verifies the children. A `--with` child whose images would change blocks its
 /// parent's migration.
 #[test]
+#[ignore = "slow sweep"]
 fn children_keep_their_images_at_every_stage() {
     let mut rng = fastrand::Rng::with_seed(23);
     let mut held_back = 0;

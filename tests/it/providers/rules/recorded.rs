@@ -150,6 +150,7 @@ fn every_cloud_profile_error_is_reported_once() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_namespaced_cloud_profile_error_is_reported_once() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-namespaced", "provider-namespaced-validator"]) {

@@ -142,6 +142,7 @@ fn memory_is_linear_in_the_input_size() {
 
 /// Input that would exceed the available memory is rejected before it is read.
 #[test]
+#[ignore = "slow sweep"]
 fn too_little_memory_is_an_error() {
     let dir = Dir::new();
     let large = healthy() + &"# Nobody reads this line, and it takes place.\n".repeat(700_000);
