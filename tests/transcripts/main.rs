@@ -1,9 +1,10 @@
 //! One test per transcript and per manual page, named by its path. See [`replay`] for the syntax.
 //!
-//! Run one with `cargo test --test transcripts apply/users-first`.
+//! Run one with `cargo test --locked --test transcripts apply/users-first`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod replay;
+mod rule_pages;
 #[path = "../support/mod.rs"]
 mod support;
 
@@ -26,6 +27,8 @@ fn main() -> ExitCode {
     let mut trials = Vec::new();
     trials.extend(cases.map(|case| new_trial(case, replay::run_case)));
     trials.extend(manual.map(|page| new_trial(page, replay::run_page)));
+    let rule_pages = files_below("docs/rules").into_iter();
+    trials.extend(rule_pages.map(|page| new_trial(page, rule_pages::run_rule_page)));
     trials.extend(
         find_transcripts(&RENDERED)
             .map(|page| new_trial(page, replay::run_page).with_ignored_flag(true)),
