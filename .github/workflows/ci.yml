@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [test lint ignored, exhaustive, packages]
+        steps: [lint test scripts extended, exhaustive, packages]
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
