@@ -26,7 +26,7 @@ use crate::check::lint::namespaced::ChildFindings;
 use crate::check::rules::shoot::view::ShootView;
 use crate::check::rules::{FindingBuilder, ValidatedPart};
 use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::maintenance::{Cluster, DeadEndVersion, Maintenance, MaintenancePlan};
+use crate::gardener::maintenance::{DeadEndVersion, Maintenance, MaintenancePlan};
 use crate::gardener::matching::{Matcher, QueriedSide, Query};
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::gardener::provider::lookup::FlavorCandidate;
@@ -183,11 +183,6 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[deprecated(note = "renamed to `dead_ends`")]
     pub fn stuck(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
         self.dead_ends(now, until)
-    }
-
-    #[deprecated(note = "renamed to `next_event`")]
-    pub fn next_news(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
-        self.next_event(cluster, after)
     }
 }
 

@@ -1,6 +1,11 @@
-//! Module paths of earlier releases. Code in this crate uses the layered paths.
+//! Module paths, methods and derived values of earlier releases. Code in this crate uses the layered paths.
 
+mod comparison;
+mod impact_risks;
+mod impacts;
+mod maintenance;
 mod methods;
+mod verdict;
 
 #[doc(hidden)]
 pub use crate::{

@@ -1,20 +1,28 @@
 //! Finds the profile entries that a change edits. A Shoot that reads none of them keeps its
 //! forecast, so most Shoots need not be validated at all.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::Component;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::yaml::NodeValue;
-use crate::gardener::maintenance::Cluster;
+use crate::gardener::maintenance::{Cluster, SimulatedWindow};
+use crate::gardener::shoot::ImageVersion;
 
 /// The names of the entries that differ between two revisions of a profile and its parent.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct ProfileEdits<'a> {
     /// Whether any other field differs. Every Shoot may depend on it.
     is_global: bool,
+    /// Whether anything differs besides the Kubernetes versions and volume types.
+    reaches_images: bool,
+    /// Whether a machine type or region differs that both revisions have.
+    modifies_machines: bool,
     /// Machine types, volume types and regions.
     names: BTreeSet<&'a str>,
     images: BTreeSet<&'a str>,
@@ -23,22 +31,65 @@ pub(crate) struct ProfileEdits<'a> {
     versions: BTreeSet<(&'a str, &'a str)>,
 }
 
-impl<'a> ProfileEdits<'a> {
-    pub(crate) fn new(old: &EffectiveProfile<'a>, new: &EffectiveProfile<'a>) -> Self {
-        let mut edits = Self {
-            is_global: old.item.release() != new.item.release(),
-            ..Self::default()
-        };
-        for pair in [(Some(old.item), Some(new.item)), (old.parent, new.parent)] {
-            match pair {
-                (Some(old), Some(new)) => {
-                    edits.compare_specs([old, new].map(|item| item.cursor().field("spec")));
-                }
-                (None, None) => {}
-                _ => edits.is_global = true,
-            }
+/// Compares the revisions of a CloudProfile once, however many children it has.
+#[derive(Default)]
+pub(crate) struct ProfileEditsCache<'a>(HashMap<(ObjectId<'a>, ObjectId<'a>), ProfileEdits<'a>>);
+
+impl<'a> ProfileEditsCache<'a> {
+    pub(crate) fn compare(
+        &mut self,
+        old: &EffectiveProfile<'a>,
+        new: &EffectiveProfile<'a>,
+    ) -> ProfileEdits<'a> {
+        let (old_root, new_root) = (
+            old.parent.unwrap_or(old.item),
+            new.parent.unwrap_or(new.item),
+        );
+        let key = (old_root.object_id(), new_root.object_id());
+        let compare_roots = || ProfileEdits::between(old_root, new_root);
+        let mut edits = self.0.entry(key).or_insert_with(compare_roots).clone();
+        edits.is_global |= old.item.release() != new.item.release()
+            || old.parent.is_some() != new.parent.is_some();
+        if new.parent.is_some() {
+            edits = edits.with_objects(old.item, new.item);
         }
         edits
+    }
+}
+
+impl<'a> ProfileEdits<'a> {
+    /// Compares two revisions of one object, without its parent.
+    pub(crate) fn between(old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
+        Self::default().with_objects(old, new)
+    }
+
+    fn with_objects(mut self, old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
+        self.compare_specs([old, new].map(|item| item.cursor().field("spec")));
+        self
+    }
+
+    /// Whether a machine type may get another default image, flavor or provider image.
+    pub(crate) fn may_change_images(&self) -> bool {
+        self.is_global || self.reaches_images
+    }
+
+    /// Whether an existing machine type may get another provider image for a version.
+    pub(crate) fn may_change_provider_image(&self, version: ImageVersion<'_>) -> bool {
+        self.is_global || self.modifies_machines || self.is_edited(version)
+    }
+
+    /// Whether an existing machine type may get other updates of an image, for the same kubelet.
+    pub(crate) fn may_change_updates(&self, image: &str) -> bool {
+        self.is_global || self.modifies_machines || self.affects_image(image)
+    }
+
+    /// Whether the edits concern a machine type, volume type or image that `child` lists too.
+    pub(crate) fn overlaps(&self, child: &CloudProfile<'_>) -> bool {
+        let machines = child.machine_types.iter().map(|entry| *entry.name);
+        let mut types = machines.chain(child.volume_types.iter().map(|entry| *entry.name));
+        let mut images = child.machine_images.iter();
+        types.any(|name| self.is_global || self.names.contains(name))
+            || images.any(|image| self.is_global || self.affects_image(*image.name))
     }
 
     /// Whether any version of an image is edited, which can change the plan of any window.
@@ -48,17 +99,28 @@ impl<'a> ProfileEdits<'a> {
 
     /// Whether the edits can change the admission or the images of a Shoot with these versions.
     pub(super) fn affects(&self, shoot: &Shoot<'_>, cluster: &Cluster<'_>) -> bool {
-        // Some providers match a version in `providerConfig` by its prefix.
-        let is_edited = |(image, version): (&str, &str)| {
-            (self.versions.iter()).any(|(name, edited)| {
-                name.eq_ignore_ascii_case(image)
-                    && (version.starts_with(edited) || edited.starts_with(version))
-            })
-        };
         self.affects_settings(shoot)
             || Component::list(cluster)
                 .filter_map(|component| component.find_version(cluster))
-                .any(is_edited)
+                .any(|version| self.is_edited(version))
+    }
+
+    /// Whether the edits can change the admission or the images of a window. Of a Kubernetes
+    /// version, that depends only on its classification, which is part of the plan.
+    pub(super) fn affects_window(&self, shoot: &Shoot<'_>, window: &SimulatedWindow<'_>) -> bool {
+        let result = window.cluster.after(&window.plan);
+        let pools = window.cluster.pools.iter().chain(&result.pools);
+        let mut images = pools.filter_map(|pool| pool.image);
+        self.affects_settings(shoot)
+            || images.any(|image| self.is_edited((image.name, image.version)))
+    }
+
+    /// Some providers match a version in `providerConfig` by its prefix.
+    fn is_edited(&self, (image, version): ImageVersion<'_>) -> bool {
+        self.versions.iter().any(|(name, edited)| {
+            name.eq_ignore_ascii_case(image)
+                && (version.starts_with(edited) || edited.starts_with(version))
+        })
     }
 
     fn affects_settings(&self, shoot: &Shoot<'_>) -> bool {
@@ -77,10 +139,14 @@ impl<'a> ProfileEdits<'a> {
             |sections: [Cursor<'a>; 2], name: &str| sections.map(|section| section.field(name));
         for name in list_edited_fields(specs) {
             let sections = field(specs, name);
+            self.reaches_images |= !matches!(name, "kubernetes" | "volumeTypes");
             match name {
                 "machineTypes" | "volumeTypes" | "regions" => {
-                    self.names
-                        .extend(find_edited_entries(sections, "name").into_keys());
+                    let entries = find_edited_entries(sections, "name");
+                    let is_modified = |[old, new]: &[Vec<_>; 2]| !old.is_empty() && !new.is_empty();
+                    self.modifies_machines |=
+                        name != "volumeTypes" && entries.values().any(is_modified);
+                    self.names.extend(entries.into_keys());
                 }
                 "machineImages" => self.compare_images(sections),
                 "kubernetes" if list_edited_fields(sections) == ["versions"] => {

@@ -2,6 +2,7 @@
 //! provider image, not the names of the capabilities that select it.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::harm::{Harm, VersionMove, describe_step};
 use super::images::{FlavorValues, SelectedImage};
@@ -64,12 +65,17 @@ impl<'a> PoolComparison<'_, 'a> {
             harms.extend(harm.map(|harm| (date(*step), harm)));
         }
         let [old_forecaster, forecaster] = self.forecasters;
-        if let Some((step, _)) = new
-            .iter()
-            .find(|(step, _)| changes_variant(forecaster, *step))
-            && !earlier(step.time()).any(|(known, _)| changes_variant(old_forecaster, *known))
+        let old_images = &self.old.images[previous];
+        let old_change = find_variant_change(old_forecaster, &old, old_images, &[]);
+        // A provider image that the pool had, or would have got anyway, is of the right variant.
+        let safe = old.iter().take_while(|(step, _)| {
+            old_change.is_none_or(|change| !std::ptr::eq(change.window, step.window))
+        });
+        let known = &old_images[..old_images.len().min(1 + safe.count())];
+        if let Some(step) = find_variant_change(forecaster, &new, &self.new.images[pool], known)
+            && old_change.is_none_or(|change| change.time() > step.time())
         {
-            harms.push((date(*step), Harm::VariantChanged(describe(*step))));
+            harms.push((date(step), Harm::VariantChanged(describe(step))));
         }
         harms
     }
@@ -218,18 +224,59 @@ fn is_other_flavor<'a>(
         || before.iter().any(|capability| conflicts(capability, after))
 }
 
-/// Whether an update changes the hardware features in the version suffix.
-fn changes_variant(forecaster: &Forecaster<'_, '_>, step: UpdateStep<'_, '_>) -> bool {
-    let suffix = |version| Version::parse(version).map_or("", |version| version.pre);
-    let suffixes = [suffix(step.from.1), step.target().map_or("", suffix)];
-    if step.fails() || suffixes[0] == suffixes[1] {
+/// Returns the first update that moves a pool to other hardware. `images` holds the pool's image
+/// before each of the `updates`, and `known` further images of the right variant.
+fn find_variant_change<'f, 'a>(
+    forecaster: &Forecaster<'_, 'a>,
+    updates: &[(UpdateStep<'f, 'a>, &Arc<SelectedImage<'a>>)],
+    images: &[Arc<SelectedImage<'a>>],
+    known: &[Arc<SelectedImage<'a>>],
+) -> Option<UpdateStep<'f, 'a>> {
+    let changes_variant = |(step, target): &&(UpdateStep<'f, 'a>, &Arc<SelectedImage<'a>>)| {
+        let Some(current) = images.iter().find(|image| image.version == step.from) else {
+            return false;
+        };
+        let is_kept = |image: &Arc<SelectedImage<'a>>| {
+            target.fields().is_some() && image.fields() == target.fields()
+        };
+        !step.fails()
+            && has_other_features(forecaster, current, target)
+            && !is_kept(current)
+            && !known.iter().any(is_kept)
+    };
+    updates.iter().find(changes_variant).map(|(step, _)| *step)
+}
+
+fn suffix(version: &str) -> &str {
+    Version::parse(version).map_or("", |version| version.pre)
+}
+
+/// Whether one version's suffix names a hardware feature that the other image has neither in its
+/// suffix nor in its flavor.
+fn has_other_features(
+    forecaster: &Forecaster<'_, '_>,
+    first: &SelectedImage<'_>,
+    second: &SelectedImage<'_>,
+) -> bool {
+    if suffix(first.version.1) == suffix(second.version.1) {
         return false;
     }
     let definitions = forecaster.profile.profile.machine_capabilities.iter();
-    let defined: BTreeSet<String> = (definitions.flat_map(|definition| definition.values.iter()))
+    let defined: BTreeSet<String> = definitions
+        .flat_map(|definition| definition.values.iter())
         .map(|value| value.value.to_ascii_lowercase())
         .filter(|value| value.len() > 1 && value.bytes().any(|byte| byte.is_ascii_alphabetic()))
         .collect();
-    let [before, after] = suffixes.map(|suffix| traits::list_features(suffix, &defined));
-    before != after
+    let lacks_feature = |image: &SelectedImage<'_>, other: &SelectedImage<'_>| {
+        let mut features = traits::list_features(suffix(image.version.1), &defined);
+        if let [flavor] = &image.flavors[..] {
+            for (_, values) in flavor {
+                if let [only] = values[..] {
+                    features.extend(traits::list_features(only, &defined));
+                }
+            }
+        }
+        !traits::list_features(suffix(other.version.1), &defined).is_subset(&features)
+    };
+    lacks_feature(first, second) || lacks_feature(second, first)
 }

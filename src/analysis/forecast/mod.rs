@@ -1,13 +1,15 @@
 //! Forecasts what happens to a stored Shoot under one revision of its profile: whether it can be
 //! updated, which images its pools get, and what each maintenance window does
-//! (`docs/gardener/maintenance.md`).
+//! (`docs/gardener/maintenance.md`). No other module plans a window, which `clippy.toml` enforces.
 
 mod admission;
+mod comparison;
 mod edits;
 mod equivalence;
 mod harm;
 mod image_regressions;
 mod images;
+mod next_window;
 mod regressions;
 mod steps;
 mod windows;
@@ -20,23 +22,24 @@ use crate::base::config::Deployment;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, MaintainedPool, Maintenance, SimulatedWindow};
+use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::provider::lookup::architectures::ArchitectureUse;
 use crate::gardener::shoot::{
     ImageLookupCache, ProfileCatalog, Rejection, find_unavailable_entries,
 };
 use images::{SelectedImage, SelectionKey};
-use regressions::ForecastComparison;
 use steps::UpdateStep;
 
 pub(crate) use admission::{UpdateSimulator, build_image_lookup};
-pub(crate) use edits::ProfileEdits;
+pub(crate) use comparison::{find_regressions, find_update_changes, is_unaffected};
+pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use harm::{Harm, Regression, VersionMove};
 pub(crate) use images::{ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities};
+pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
 pub(crate) use steps::Component;
-pub(crate) use windows::ForecastWindow;
+pub(crate) use windows::{ForecastWindow, plan_for_lint};
 
 /// A Shoot as the API server stores it.
 #[derive(Clone, Copy)]
@@ -174,77 +177,4 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             windows,
         }
     }
-}
-
-/// Lists the ways in which a Shoot is worse off. Each array holds the old and the new revision.
-///
-/// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
-/// in both.
-pub(crate) fn find_regressions<'a>(
-    forecasters: [&Forecaster<'_, 'a>; 2],
-    [old, new]: [ForecastSubject<'_, 'a>; 2],
-    edits: Option<&ProfileEdits<'_>>,
-) -> Vec<Regression<'a>> {
-    if !old.is_maintained() || !new.is_maintained() {
-        return Vec::new();
-    }
-    let is_affected =
-        |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
-    let checks_state = is_affected(&Cluster::new(new.shoot));
-    let after = forecasters[1].forecast(new, checks_state, &|_| false);
-    let compare = |before: Forecast<'a>| {
-        let comparison = ForecastComparison {
-            forecasters,
-            old: &before,
-            new: &after,
-            regressions: Vec::new(),
-        };
-        comparison.find_regressions()
-    };
-    // If nothing is worse than the best that could have happened, the old Shoot is not validated.
-    if compare(forecasters[0].forecast_optimistically(old.shoot)).is_empty() {
-        return Vec::new();
-    }
-    let is_admitted = |window: &SimulatedWindow<'a>| {
-        let result = window.cluster.after(&window.plan);
-        let is_same = |known: &ForecastWindow<'a>| {
-            known.simulated.date.is_some() == window.date.is_some()
-                && known.simulated.cluster == window.cluster
-                && known.resulting_cluster() == result
-        };
-        !is_affected(&window.cluster) && !is_affected(&result) && after.windows.iter().any(is_same)
-    };
-    compare(forecasters[0].forecast(old, checks_state, &is_admitted))
-}
-
-/// Whether a profile change certainly leaves the forecast of an unchanged Shoot as it is.
-///
-/// The control plane and each pool are planned separately, because far more Shoots share those.
-pub(crate) fn is_unaffected<'a>(
-    forecasters: [&Forecaster<'_, 'a>; 2],
-    edits: &ProfileEdits<'_>,
-    shoot: &Shoot<'a>,
-) -> bool {
-    let cluster = Cluster::new(shoot);
-    let keeps_schedule = |pools: Vec<MaintainedPool<'a>>| {
-        let part = Cluster {
-            kubernetes: cluster.kubernetes,
-            auto_update: cluster.auto_update,
-            pools,
-        };
-        let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
-        old.len() == new.len()
-            && old.iter().zip(new.iter()).all(|(old, new)| {
-                old.simulated.at == new.simulated.at
-                    && old.has_same_updates(new)
-                    && !edits.affects(shoot, &new.resulting_cluster())
-            })
-    };
-    let mut pools = cluster.pools.iter().filter(|pool| {
-        pool.kubernetes.is_some()
-            || (pool.image).is_some_and(|image| edits.affects_image(image.name))
-    });
-    !edits.affects(shoot, &cluster)
-        && keeps_schedule(Vec::new())
-        && pools.all(|pool| keeps_schedule(vec![pool.clone()]))
 }

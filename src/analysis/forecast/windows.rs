@@ -1,14 +1,20 @@
 //! Chains maintenance windows. Each starts from the result of the previous one, and is admitted or
 //! rejected as a whole.
 
+#![expect(
+    clippy::disallowed_methods,
+    reason = "this is the one place that plans windows"
+)]
+
 use std::sync::Arc;
 
 use super::{ForecastSubject, Forecaster, UpdateSimulator};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::gardener::maintenance::{
-    Cluster, Maintenance, MaintenancePlan, SimulatedWindow, UpdateCause, just_after,
+    Cluster, Maintenance, MaintenancePlan, PlanCache, SimulatedWindow, UpdateCause, just_after,
 };
 use crate::gardener::shoot::Rejection;
 
@@ -45,7 +51,7 @@ impl<'a> ForecastWindow<'a> {
     }
 
     /// Compares the targets and whether updates are forced, but not the indexes or states of versions.
-    pub(super) fn has_same_updates(&self, other: &Self) -> bool {
+    fn has_same_updates(&self, other: &Self) -> bool {
         let results = |window: &'_ Self| -> Vec<_> {
             let outcomes = window.simulated.plan.outcomes();
             outcomes
@@ -63,6 +69,19 @@ impl<'a> ForecastWindow<'a> {
     fn fails(&self) -> bool {
         !self.rejections.is_empty() || self.simulated.plan.fails()
     }
+}
+
+/// The controller's plan for the next window, before admission. Lint rules only explain why an
+/// update is due, and `check::lint::shoot_forecast` reports it if a forced one is rejected.
+pub(crate) fn plan_for_lint<'a>(
+    plans: &PlanCache<'a>,
+    subject: ForecastSubject<'_, 'a>,
+) -> Option<(Cluster<'a>, Arc<MaintenancePlan<'a>>)> {
+    subject.is_maintained().then(|| {
+        let cluster = Cluster::new(subject.shoot);
+        let plan = plans.of(&cluster);
+        (cluster, plan)
+    })
 }
 
 /// A change of a version's classification.
@@ -141,7 +160,11 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// Plans the window just after `date`, or the next one.
-    fn plan_window(&self, cluster: Cluster<'a>, date: Option<Time>) -> SimulatedWindow<'a> {
+    pub(super) fn plan_window(
+        &self,
+        cluster: Cluster<'a>,
+        date: Option<Time>,
+    ) -> SimulatedWindow<'a> {
         let at = date.map_or(self.start, just_after);
         SimulatedWindow {
             date,
@@ -241,7 +264,7 @@ impl<'a> Forecaster<'_, 'a> {
         for (index, entry) in matcher.versions().iter().enumerate() {
             add(Some(entry.image_index), index, &entry.version.expirable);
         }
-        transitions.sort_by_key(|transition| transition.date);
+        transitions.stable_sort_by_key(|transition| transition.date);
         transitions
     }
 }

@@ -5,7 +5,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
-use crate::analysis::impact::causes::selection_causes;
+use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::compatibility::{MachineTypeGroup, is_defined_locally};
 use crate::analysis::impact::revision::{select_flavor, version_key};
 use crate::analysis::impact::{
@@ -47,12 +47,11 @@ struct ArtifactImpacts<'a> {
 }
 
 pub(super) fn compare_artifacts<'a>(
-    old: &ProfileRevision<'a>,
-    new: &ProfileRevision<'a>,
+    comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
-    vocabulary: &[ImpactCause],
     changes: &mut Vec<Change<'a>>,
 ) {
+    let (old, new, vocabulary) = (comparison.old, comparison.new, comparison.vocabulary);
     let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
         return;
     };
@@ -67,7 +66,8 @@ pub(super) fn compare_artifacts<'a>(
     };
     let mut collected = ArtifactImpacts::default();
     for (&(image, version), index) in &new.versions {
-        let Some(previous) = old.versions.get(&(image, version)) else {
+        let may_change = |_: &&usize| comparison.edits.may_change_provider_image((image, version));
+        let Some(previous) = old.versions.get(&(image, version)).filter(may_change) else {
             continue;
         };
         let [available, artifacts] =

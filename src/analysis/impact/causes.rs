@@ -1,6 +1,7 @@
 //! Explains why a different version is selected. The versions involved are examined first, and the
 //! other candidates only if those are unchanged.
 
+use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::impact::revision::{
     attribute_listing, machine_key, select_flavor, version_key,
 };
@@ -15,6 +16,7 @@ use crate::gardener::maintenance::Strategy;
 pub(super) struct ProfileComparison<'c, 'a> {
     pub old: &'c ProfileRevision<'a>,
     pub new: &'c ProfileRevision<'a>,
+    pub edits: &'c ProfileEdits<'a>,
     pub vocabulary: &'c [ImpactCause],
     pub now: Time,
 }
@@ -165,14 +167,14 @@ impl ProfileComparison<'_, '_> {
 
 /// The requirements that an image version places on worker pools, other than capabilities.
 #[derive(PartialEq)]
-pub(super) struct ImageRequirements<'a> {
+struct ImageRequirements<'a> {
     kubelet: &'a str,
     cri: Vec<(&'a str, Vec<&'a str>)>,
     /// Whether in-place updates are supported, and the minimum version to update from.
     in_place: Option<(Option<bool>, Option<&'a str>)>,
 }
 
-pub(super) fn image_requirements<'a>(version: &MachineImageVersion<'a>) -> ImageRequirements<'a> {
+fn image_requirements<'a>(version: &MachineImageVersion<'a>) -> ImageRequirements<'a> {
     let cri = version.cri.iter().map(|cri| {
         let runtimes = cri.container_runtimes.iter();
         (*cri.name, runtimes.map(|runtime| runtime.value).collect())

@@ -1,28 +1,43 @@
-//! The typed form of an [`Impact`], whose old and new values are only text.
+//! One difference between two revisions.
 
 use std::fmt;
-use std::ops::{Deref, DerefMut};
 
-use super::{Impact, ImpactCause, ImpactDetail};
+use super::{
+    AffectedPool, ArtifactReplacement, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
+    ImpactKind, MissingUpgradePath, RejectionScope,
+};
 use crate::analysis::forecast::FlavorValues;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
+use crate::base::source::Place;
+use crate::gardener::provider::lookup::MissingArtifact;
 
-/// One difference between two revisions. Dereferences to everything but its values.
+/// An edit, or a consequence of one. Whether it harms a Shoot is for the forecasts to decide.
 #[derive(Clone, Debug)]
 pub(crate) struct Change<'a> {
-    /// Its `before` and `after` are unset. [`Change::to_impact`] fills them in.
-    pub(super) impact: Impact<'a>,
+    pub what: ImpactDetail<'a>,
+    /// The possible causes, most likely first.
+    pub causes: Vec<ImpactCause>,
+    /// The added, removed or modified entry.
+    pub entry: Option<ImpactEntry<'a>>,
+    pub machine_types: Vec<&'a str>,
+    pub volume_types: Vec<&'a str>,
+    /// The image versions, for all listed machine types. An empty version means the whole image.
+    pub images: Vec<(&'a str, &'a str)>,
+    /// Empty means all.
+    pub regions: Vec<&'a str>,
     pub before: Option<ChangeValue>,
     pub after: Option<ChangeValue>,
-    /// The harm to the Shoots in `pools`.
-    pub risk: Option<Risk>,
-    /// Whether [`ShootRisk`](super::ShootRisk)s describe that harm more precisely.
-    pub is_superseded: bool,
+    /// The location in the old revision.
+    pub old: Option<Place>,
+    /// The location in the new revision.
+    pub new: Option<Place>,
+    /// The affected worker pools of the Shoots in the input.
+    pub pools: Vec<AffectedPool<'a>>,
 }
 
-/// The harm that an impact does to the Shoots in [`Impact::pools`].
+/// The harm that an impact does to the Shoots in [`Impact::pools`](super::Impact::pools).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Risk {
@@ -34,6 +49,12 @@ pub struct Risk {
 }
 
 impl Risk {
+    /// `date` is [`Time::MIN`] for a version that has already expired.
+    pub(crate) fn after(kind: RiskKind, date: Time) -> Self {
+        let date = (date > Time::MIN).then_some(date);
+        Self { kind, date }
+    }
+
     /// Returns whether the harm occurs at or before `deadline`.
     #[must_use]
     pub fn occurs_by(self, deadline: Time) -> bool {
@@ -79,39 +100,102 @@ pub(crate) struct Lifecycle {
 impl<'a> Change<'a> {
     pub(crate) fn new(detail: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
         Self {
-            impact: Impact::new(detail, causes),
+            what: detail,
+            causes,
+            entry: None,
+            machine_types: Vec::new(),
+            volume_types: Vec::new(),
+            images: Vec::new(),
+            regions: Vec::new(),
             before: None,
             after: None,
-            risk: None,
-            is_superseded: false,
+            old: None,
+            new: None,
+            pools: Vec::new(),
         }
     }
 
-    pub(crate) fn to_impact(&self) -> Impact<'a> {
-        Impact {
-            before: self.before.as_ref().map(ToString::to_string),
-            after: self.after.as_ref().map(ToString::to_string),
-            ..self.impact.clone()
+    /// The removal of a profile that is still referenced.
+    pub(crate) fn for_removed_profile(old: Place, pools: Vec<AffectedPool<'a>>) -> Self {
+        Self {
+            old: Some(old),
+            pools,
+            ..Self::new(ImpactDetail::Removed, vec![ImpactCause::ChangedLists])
         }
+    }
+
+    pub(crate) fn kind(&self) -> ImpactKind {
+        self.what.kind()
+    }
+
+    /// The kind of the affected entry.
+    pub(crate) fn list(&self) -> Option<ImpactEntryKind> {
+        self.entry.as_ref().map(|entry| entry.list)
+    }
+
+    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
+        self.what.missing()
+    }
+
+    pub(crate) fn rejection_scope(&self) -> Option<RejectionScope> {
+        self.what.rejection_scope()
+    }
+
+    pub(crate) fn moves(&self) -> &[ArtifactReplacement<'a>] {
+        self.what.moves()
+    }
+
+    pub(super) fn artifact_replacements_mut(
+        &mut self,
+    ) -> Option<&mut Vec<ArtifactReplacement<'a>>> {
+        match &mut self.what {
+            ImpactDetail::NoArtifact(_, moves) | ImpactDetail::Artifact(moves) => Some(moves),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
+        self.what.missing_upgrade_path()
+    }
+
+    pub(crate) fn is_removed(&self) -> bool {
+        self.what.is_removed()
+    }
+
+    pub(crate) fn fails_updates(&self) -> bool {
+        self.what.fails_updates(self.list())
     }
 
     /// Whether the maintenance window fails after the change.
     pub(crate) fn fails(&self) -> bool {
         self.after == Some(ChangeValue::Fails)
     }
-}
 
-impl<'a> Deref for Change<'a> {
-    type Target = Impact<'a>;
-
-    fn deref(&self) -> &Impact<'a> {
-        &self.impact
+    /// Whether one of `entries` is the entry of this change, or one of its image versions.
+    pub(crate) fn involves(&self, entries: &[ImpactEntry<'_>]) -> bool {
+        entries.iter().any(|entry| {
+            let is_listed = |image: &(&str, &str)| *image == (entry.of, &*entry.name);
+            self.entry.as_ref() == Some(entry)
+                || entry.list == ImpactEntryKind::ImageVersion && self.images.iter().any(is_listed)
+        })
     }
-}
 
-impl DerefMut for Change<'_> {
-    fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.impact
+    /// The new expiration date of a version, if the change adds it or brings it forward.
+    pub(crate) fn earlier_expiration(&self) -> Option<Time> {
+        let (old, new) = (
+            self.before.as_ref().and_then(ChangeValue::expiration),
+            self.after.as_ref()?.expiration()?,
+        );
+        old.is_none_or(|old| new < old).then_some(new)
+    }
+
+    /// When a version expires without an upgrade path, unless the change postpones that.
+    pub(crate) fn upgrade_path_lost_at(&self) -> Option<Time> {
+        let (old, new) = (
+            self.before.as_ref().and_then(ChangeValue::expiration),
+            self.after.as_ref()?.expiration()?,
+        );
+        old.is_none_or(|old| new <= old).then_some(new)
     }
 }
 

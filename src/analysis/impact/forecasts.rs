@@ -4,15 +4,14 @@
 use std::sync::Arc;
 
 use super::causes::ProfileComparison;
-use super::risk::PoolRegression;
+use super::risk::{PoolRegression, merge_risks};
 use super::risk_messages::describe_regression;
 use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk};
 use crate::analysis::forecast::{
-    ForecastSubject, Forecaster, ProfileEdits, Regression, equivalence_key, find_regressions,
-    is_unaffected,
+    ForecastSubject, Forecaster, Regression, UpdateChange, equivalence_key, find_regressions,
+    find_update_changes, is_unaffected,
 };
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::base::config::Gates;
 use crate::base::memo::Memo;
@@ -37,9 +36,8 @@ impl<'a> ProfileRevision<'a> {
 pub(super) struct ProfileForecasts<'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
     forecasters: [Forecaster<'c, 'a>; 2],
-    edits: ProfileEdits<'a>,
-    /// The regressions of unchanged Shoots, by their equivalence key.
-    shared: Memo<Vec<u8>, Vec<Regression<'a>>>,
+    /// The results for unchanged Shoots, by their equivalence key.
+    shared: Memo<Vec<u8>, (Vec<Regression<'a>>, Vec<UpdateChange<'a>>)>,
 }
 
 impl<'c, 'a> ProfileForecasts<'c, 'a> {
@@ -48,36 +46,43 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         Self {
             comparison,
             forecasters: [old.forecaster(now), new.forecaster(now)],
-            edits: ProfileEdits::new(old.usable, new.usable),
             shared: Memo::new(),
         }
     }
 
-    /// `stored` is the old revision of `user` after defaulting.
+    /// `stored` is the old revision of `user` after defaulting. The different updates of a Shoot
+    /// that changes too are reported with the Shoot.
     pub(crate) fn compare(
         &self,
         user: &ReferencingShoot<'a>,
         stored: &Shoot<'a>,
-    ) -> Vec<PoolRegression<'a>> {
-        let forecasters = self.forecasters.each_ref();
-        if is_unaffected(forecasters, &self.edits, stored) {
-            return Vec::new();
+    ) -> (Vec<PoolRegression<'a>>, Vec<UpdateChange<'a>>) {
+        let (forecasters, edits) = (self.forecasters.each_ref(), self.comparison.edits);
+        if is_unaffected(forecasters, edits, stored) {
+            return (Vec::new(), Vec::new());
         }
         let old = ForecastSubject {
             item: user.old,
             shoot: stored,
         };
         if !user.changed {
-            let compare = || find_regressions(forecasters, [old, old], Some(&self.edits));
-            let regressions = self
-                .shared
-                .get_or_compute(equivalence_key(user.old), compare);
-            return locate_regressions(regressions, user.new, stored, false);
+            let compare = || {
+                (
+                    find_regressions(forecasters, [old, old], Some(edits)),
+                    find_update_changes(forecasters, old, edits),
+                )
+            };
+            let key = equivalence_key(user.old);
+            let (regressions, updates) = self.shared.get_or_compute(key, compare);
+            return (
+                locate_regressions(regressions, user.new, stored, false),
+                updates,
+            );
         }
         let profiles = [self.comparison.old, self.comparison.new];
         let [by_profile, _] =
             compare_changed_shoot([user.old, user.new], profiles, forecasters, true);
-        by_profile
+        (by_profile, Vec::new())
     }
 }
 
@@ -175,21 +180,6 @@ pub(super) fn collect_risks<'a>(
     regressions: &[PoolRegression<'a>],
     profile: &ProfileRevision<'a>,
 ) -> Vec<ShootRisk<'a>> {
-    let described = regressions.iter().map(|located| {
-        let risk = describe_regression(located, profile);
-        let entry = risk.entries.first().cloned();
-        ((risk.kind, risk.date, risk.effect.clone(), entry), risk)
-    });
-    let merge = |(_, risks): (_, Vec<ShootRisk<'a>>)| {
-        risks.into_iter().reduce(|mut merged, risk| {
-            merged.pools.extend(risk.pools);
-            merged
-        })
-    };
-    let mut risks: Vec<_> = group_by_key(described)
-        .into_iter()
-        .filter_map(merge)
-        .collect();
-    risks.sort_by_key(|risk| (risk.kind, risk.date));
-    risks
+    let describe = |located| describe_regression(located, profile);
+    merge_risks(regressions.iter().map(describe))
 }

@@ -8,6 +8,7 @@ use crate::analysis::impact::{
     MissingUpgradePath, RejectionScope,
 };
 use crate::base::model::natural::{compare_naturally, natural_all};
+use crate::base::sort::StableSort as _;
 
 /// Impacts with equal keys are merged.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -196,18 +197,22 @@ fn deduplicate_names(change: &mut Change<'_>) {
     change.machine_types.dedup();
     change.volume_types.sort_unstable();
     change.volume_types.dedup();
-    change.regions.sort_by(|a, b| compare_naturally(a, b));
+    change
+        .regions
+        .stable_sort_by(|a, b| compare_naturally(a, b));
     change.regions.dedup();
     change.images.dedup();
 }
 
 fn sort_names(change: &mut Change<'_>) {
-    change.machine_types.sort_by(|a, b| compare_naturally(a, b));
+    change
+        .machine_types
+        .stable_sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
     if change.moves().is_empty() {
         change
             .images
-            .sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
+            .stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
@@ -215,9 +220,11 @@ fn sort_names(change: &mut Change<'_>) {
 fn list_used_regions_first(change: &mut Change<'_>) {
     let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
     if change.regions.len() > 1 && !used.is_empty() {
-        change.regions.sort_by_key(|region| !used.contains(region));
+        change
+            .regions
+            .stable_sort_by_key(|region| !used.contains(region));
         if let Some(moves) = change.artifact_replacements_mut() {
-            moves.sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
+            moves.stable_sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
     }
 }
@@ -285,7 +292,7 @@ pub(super) fn sort_changes(changes: &mut [Change<'_>]) {
             .then_with(|| natural_all([a.of, &a.name], [b.of, &b.name])),
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
-    changes.sort_by(|a, b| {
+    changes.stable_sort_by(|a, b| {
         (a.kind(), &a.causes)
             .cmp(&(b.kind(), &b.causes))
             .then_with(|| by_entry(a, b))
@@ -293,7 +300,7 @@ pub(super) fn sort_changes(changes: &mut [Change<'_>]) {
     for change in changes {
         sort_names(change);
         list_used_regions_first(change);
-        change.pools.sort_by(AffectedPool::compare_by_name);
+        change.pools.stable_sort_by(AffectedPool::compare_by_name);
         // A pool can be affected through both its machine type and its volume type.
         change.pools.dedup();
     }

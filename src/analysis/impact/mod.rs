@@ -6,38 +6,39 @@ mod causes;
 mod change;
 mod codes;
 mod compatibility;
-mod confirmation;
 mod entries;
 mod forecasts;
-pub(crate) mod harm;
+mod invalid_pools;
 mod merging;
 mod pools;
+mod profile_entries;
 mod properties;
-mod rejections;
 mod released;
 mod revision;
 mod risk;
 mod risk_messages;
 mod shoots;
+mod unknown_users;
+mod updates;
 mod upgrade_paths;
 mod users;
 
 use std::borrow::Cow;
 use std::fmt;
 
-use crate::base::source::Place;
+use crate::analysis::forecast::ProfileEdits;
 
 pub use change::Risk;
 pub(crate) use change::{Change, ChangeValue, Lifecycle};
-pub(crate) use confirmation::confirm_changes;
 pub(crate) use entries::format_lifecycle;
 pub(crate) use forecasts::find_shoot_risks;
 pub(crate) use merging::ChangeMerger;
-pub use released::{ImpactMerger, compare_profiles, compare_shoots};
+pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub use revision::ProfileRevision;
-pub(crate) use risk::ShootRisk;
+pub(crate) use risk::{ShootRisk, merge_risks};
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
+pub(crate) use unknown_users::find_potential_risk;
 pub use users::{AffectedPool, ReferencingShoot};
 
 use crate::base::model::time::Time;
@@ -227,32 +228,6 @@ pub struct ImpactEntry<'a> {
     pub name: Cow<'a, str>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Impact<'a> {
-    pub what: ImpactDetail<'a>,
-    /// The possible causes, most likely first.
-    pub causes: Vec<ImpactCause>,
-    /// The added, removed or modified entry.
-    pub entry: Option<ImpactEntry<'a>>,
-    pub machine_types: Vec<&'a str>,
-    pub volume_types: Vec<&'a str>,
-    /// The affected image versions, for all listed machine types. An empty version means the whole
-    /// image.
-    pub images: Vec<(&'a str, &'a str)>,
-    /// The affected regions. Empty means all.
-    pub regions: Vec<&'a str>,
-    /// The old value, if any.
-    pub before: Option<String>,
-    /// The new value, if any.
-    pub after: Option<String>,
-    /// The location in the old revision.
-    pub old: Option<Place>,
-    /// The location in the new revision.
-    pub new: Option<Place>,
-    /// The affected worker pools of the Shoots in the input.
-    pub pools: Vec<AffectedPool<'a>>,
-}
-
 impl ImpactKind {
     /// All kinds, from most to least severe.
     pub const ALL: [Self; 15] = [
@@ -303,118 +278,69 @@ impl fmt::Display for ImpactEntry<'_> {
     }
 }
 
-impl<'a> Impact<'a> {
-    fn new(detail: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
-        Self {
-            what: detail,
-            causes,
-            entry: None,
-            machine_types: Vec::new(),
-            volume_types: Vec::new(),
-            images: Vec::new(),
-            regions: Vec::new(),
-            before: None,
-            after: None,
-            old: None,
-            new: None,
-            pools: Vec::new(),
-        }
-    }
-
-    /// The kind of the affected entry.
-    #[must_use]
-    pub fn list(&self) -> Option<ImpactEntryKind> {
-        self.entry.as_ref().map(|entry| entry.list)
-    }
-
-    #[must_use]
-    pub fn kind(&self) -> ImpactKind {
-        match &self.what {
-            ImpactDetail::Impossible { .. } => ImpactKind::Impossible,
-            ImpactDetail::NoArtifact(..) => ImpactKind::NoArtifact,
-            ImpactDetail::Incompatible => ImpactKind::Incompatible,
-            ImpactDetail::Removed => ImpactKind::Removed,
-            ImpactDetail::Flavor => ImpactKind::Flavor,
-            ImpactDetail::Artifact(_) => ImpactKind::Artifact,
-            ImpactDetail::Default => ImpactKind::Default,
-            ImpactDetail::Changed => ImpactKind::Changed,
-            ImpactDetail::Maintenance(_) => ImpactKind::Maintenance,
-            ImpactDetail::Stuck(_) => ImpactKind::Stuck,
-            ImpactDetail::Classification => ImpactKind::Classification,
-            ImpactDetail::Format => ImpactKind::Format,
-            ImpactDetail::Vocabulary => ImpactKind::Vocabulary,
-            ImpactDetail::Compatible => ImpactKind::Compatible,
-            ImpactDetail::Added => ImpactKind::Added,
+impl<'a> ImpactDetail<'a> {
+    pub(crate) fn kind(&self) -> ImpactKind {
+        match self {
+            Self::Impossible { .. } => ImpactKind::Impossible,
+            Self::NoArtifact(..) => ImpactKind::NoArtifact,
+            Self::Incompatible => ImpactKind::Incompatible,
+            Self::Removed => ImpactKind::Removed,
+            Self::Flavor => ImpactKind::Flavor,
+            Self::Artifact(_) => ImpactKind::Artifact,
+            Self::Default => ImpactKind::Default,
+            Self::Changed => ImpactKind::Changed,
+            Self::Maintenance(_) => ImpactKind::Maintenance,
+            Self::Stuck(_) => ImpactKind::Stuck,
+            Self::Classification => ImpactKind::Classification,
+            Self::Format => ImpactKind::Format,
+            Self::Vocabulary => ImpactKind::Vocabulary,
+            Self::Compatible => ImpactKind::Compatible,
+            Self::Added => ImpactKind::Added,
         }
     }
 
     /// Why the provider image of the current version, or of the maintenance target, is missing.
-    #[must_use]
-    pub fn missing(&self) -> Option<&MissingArtifact> {
-        match &self.what {
-            ImpactDetail::NoArtifact(missing, _) | ImpactDetail::Maintenance(Some(missing)) => {
-                Some(missing)
-            }
+    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
+        match self {
+            Self::NoArtifact(missing, _) | Self::Maintenance(Some(missing)) => Some(missing),
             _ => None,
         }
     }
 
     /// Which requests are rejected after the change.
-    #[must_use]
-    pub fn rejection_scope(&self) -> Option<RejectionScope> {
-        if let ImpactDetail::Impossible { refusal, .. } = self.what {
+    pub(crate) fn rejection_scope(&self) -> Option<RejectionScope> {
+        if let Self::Impossible { refusal, .. } = *self {
             return refusal;
         }
         self.missing()?.webhook.map(|_| RejectionScope::Webhook)
     }
 
     /// The replaced provider images.
-    #[must_use]
-    pub fn moves(&self) -> &[ArtifactReplacement<'a>] {
-        match &self.what {
-            ImpactDetail::NoArtifact(_, moves) | ImpactDetail::Artifact(moves) => moves,
+    pub(crate) fn moves(&self) -> &[ArtifactReplacement<'a>] {
+        match self {
+            Self::NoArtifact(_, moves) | Self::Artifact(moves) => moves,
             _ => &[],
         }
     }
 
-    fn artifact_replacements_mut(&mut self) -> Option<&mut Vec<ArtifactReplacement<'a>>> {
-        match &mut self.what {
-            ImpactDetail::NoArtifact(_, moves) | ImpactDetail::Artifact(moves) => Some(moves),
-            _ => None,
-        }
-    }
-
-    #[must_use]
-    pub fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
-        match &self.what {
-            ImpactDetail::Stuck(item) => Some(item),
+    pub(crate) fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
+        match self {
+            Self::Stuck(item) => Some(item),
             _ => None,
         }
     }
 
     /// Whether worker pools become invalid because an entry is removed.
-    #[must_use]
-    pub fn is_removed(&self) -> bool {
-        matches!(self.what, ImpactDetail::Impossible { gone: true, .. })
+    pub(crate) fn is_removed(&self) -> bool {
+        matches!(self, Self::Impossible { gone: true, .. })
     }
 
     /// Whether every update of the affected Shoots ends in an internal error. That happens when a
     /// profile with capabilities lacks their machine type.
-    #[must_use]
-    pub fn fails_updates(&self) -> bool {
+    pub(crate) fn fails_updates(&self, list: Option<ImpactEntryKind>) -> bool {
         self.is_removed()
             && self.rejection_scope() == Some(RejectionScope::EveryUpdate)
-            && self.list() == Some(ImpactEntryKind::MachineType)
-    }
-
-    /// The removal of a profile that is still referenced.
-    #[must_use]
-    pub fn removed(old: Place, pools: Vec<AffectedPool<'a>>) -> Self {
-        Self {
-            old: Some(old),
-            pools,
-            ..Self::new(ImpactDetail::Removed, vec![ImpactCause::ChangedLists])
-        }
+            && list == Some(ImpactEntryKind::MachineType)
     }
 }
 
@@ -422,6 +348,7 @@ impl<'a> Impact<'a> {
 pub(crate) fn profile_changes<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
+    edits: &ProfileEdits<'a>,
     users: &[ReferencingShoot<'a>],
     now: Time,
 ) -> (Vec<Change<'a>>, Vec<ShootRisk<'a>>) {
@@ -430,13 +357,16 @@ pub(crate) fn profile_changes<'a>(
     let comparison = causes::ProfileComparison {
         old,
         new,
+        edits,
         vocabulary: &vocabulary,
         now,
     };
     entries::compare_entries(old, new, &vocabulary, now, &mut changes);
     properties::compare_properties(old, new, &mut changes);
-    let machines = compatibility::compare_compatibility(comparison, &mut changes);
-    artifacts::compare_artifacts(old, new, &machines, &vocabulary, &mut changes);
+    if edits.may_change_images() {
+        let machines = compatibility::compare_compatibility(comparison, &mut changes);
+        artifacts::compare_artifacts(comparison, &machines, &mut changes);
+    }
     upgrade_paths::compare_upgrade_paths(comparison, &mut changes);
     let risks = pools::compare_pools(comparison, users, &mut changes);
     entries::report_reordering(old, new, &vocabulary, &mut changes);

@@ -1,27 +1,26 @@
 //! Finds the worker pools that a profile change affects, their risks, and the changes to their next
-//! maintenance window. Equivalent pools are compared once.
+//! maintenance window.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::analysis::forecast::Harm;
 use crate::analysis::impact::causes::ProfileComparison;
 use crate::analysis::impact::forecasts::{ProfileForecasts, collect_risks};
+use crate::analysis::impact::invalid_pools::add_invalid_pools;
 use crate::analysis::impact::merging::ChangeMerger;
+use crate::analysis::impact::profile_entries::version_entry;
 use crate::analysis::impact::properties::ZONE_PINNING;
-use crate::analysis::impact::rejections::{
-    add_failing_updates, add_invalid_pools, add_later_dead_ends, version_entry,
-};
-use crate::analysis::impact::revision::find_missing_artifact;
+use crate::analysis::impact::risk::PoolRegression;
+use crate::analysis::impact::updates::{PoolUpdate, add_update_changes};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
-use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    ProfileRevision, ShootRisk,
-};
+use crate::analysis::impact::{Change, ImpactEntryKind, ImpactKind, ProfileRevision, ShootRisk};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::group_by_key;
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::base::model::shoot::Shoot;
-use crate::gardener::maintenance::{
-    Cluster, ImageStep, ImagesFault, MaintainedPool, MaintenancePlan, Outcome,
-};
-use crate::gardener::provider::lookup::MissingArtifact;
+use crate::base::sort::StableSort as _;
+use crate::gardener::maintenance::{Cluster, MaintainedPool};
+use crate::gardener::shoot::{ProfileAvailability, default_shoot};
 
 /// A worker pool with a given machine type and image version.
 struct RunningPool<'a> {
@@ -171,42 +170,26 @@ pub(super) fn compare_pools<'a>(
     if users.is_empty() {
         return Vec::new();
     }
-    let (forecasts, mut regressions) = (ProfileForecasts::new(comparison), Vec::new());
-    // Equivalent pools, by a cluster with only that pool, or with none for control planes.
-    let mut groups: BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>> = BTreeMap::new();
-    let mut index = PoolIndex::default();
-    for user in users
+    let forecasts = ProfileForecasts::new(comparison);
+    let (mut index, mut regressions, mut updates) = (PoolIndex::default(), Vec::new(), Vec::new());
+    let mut users: Vec<_> = users
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
-    {
-        let Some((stored, changed)) = user.apply_defaults(comparison.old, comparison.new) else {
+        .map(|user| (AffectedPool::whole(user.new), user))
+        .collect();
+    // The first pool of a group supplies its details, which must not depend on the input's order.
+    users.stable_sort_by(|(first, _), (second, _)| first.compare_by_name(second));
+    for (whole, user) in users {
+        let Some((stored, changed)) = apply_defaults(comparison, user) else {
             continue;
         };
-        let whole = AffectedPool::whole(user.new);
         index.add_shoot(&stored, changed.as_ref(), whole);
         let cluster = Cluster::new(&stored);
-        if loses_assumed_version(comparison, user, &cluster) {
-            continue;
-        }
-        regressions.extend(forecasts.compare(user, &stored));
-        if changed.is_none() {
-            let mut add = |pools, pool| {
-                let key = Cluster { pools, ..cluster };
-                groups
-                    .entry(key)
-                    .or_default()
-                    .push(AffectedPool { pool, ..whole });
-            };
-            add(Vec::new(), "");
-            for pool in &cluster.pools {
-                add(
-                    vec![MaintainedPool {
-                        name: "",
-                        ..pool.clone()
-                    }],
-                    pool.name,
-                );
-            }
+        if !loses_assumed_version(comparison, user, &cluster) {
+            let (worse, different) = forecasts.compare(user, &stored);
+            regressions.extend(worse);
+            let locate = |change| PoolUpdate::new(change, &cluster, whole);
+            updates.extend(different.into_iter().map(locate));
         }
     }
     for change in changes.iter_mut() {
@@ -215,20 +198,58 @@ pub(super) fn compare_pools<'a>(
     add_later_dead_ends(&regressions, changes);
     let mut merger = ChangeMerger::default();
     add_invalid_pools(comparison, &regressions, changes, &mut merger);
-    let failing = add_failing_updates(comparison, &regressions, &mut merger);
-    for (cluster, pools) in &groups {
-        for mut change in compare_maintenance(comparison, cluster, pools) {
-            let has_target = matches!(change.after, Some(ChangeValue::Target(_)));
-            if has_target && change.missing().is_none() {
-                (change.pools).retain(|pool| !failing.contains(&(pool.at, pool.pool)));
-            }
-            if !change.pools.is_empty() {
-                merger.add(change);
-            }
-        }
-    }
+    updates.extend(regressions.iter().filter_map(PoolUpdate::from_later_window));
+    add_update_changes(comparison, &updates, &mut merger);
     changes.extend(merger.finish());
     collect_risks(&regressions, comparison.new)
+}
+
+/// Defaults the old revision of a Shoot and, if it changes, the new one.
+fn apply_defaults<'a>(
+    ProfileComparison { old, new, .. }: ProfileComparison<'_, 'a>,
+    user: &ReferencingShoot<'a>,
+) -> Option<(Shoot<'a>, Option<Shoot<'a>>)> {
+    let apply = |item: &'a DecodedObject<'a>, revision: &ProfileRevision<'a>| {
+        Some(default_shoot(&item.shoot()?, ProfileAvailability::Offer(&revision.offer)).shoot)
+    };
+    let changed = user.changed.then(|| apply(user.new, new));
+    Some((apply(user.old, old)?, changed.flatten()))
+}
+
+/// Adds the pools that maintenance first updates to a version without an upgrade path.
+fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Change<'a>]) {
+    let arrivals = regressions
+        .iter()
+        .filter_map(|located| match located.regression.harm {
+            Harm::NoUpgradePath(update, _)
+                if update.component.find_version(&located.cluster) != Some(update.from) =>
+            {
+                Some((version_entry(update.from), located))
+            }
+            _ => None,
+        });
+    let arrivals: BTreeMap<_, _> = group_by_key(arrivals).into_iter().collect();
+    for change in changes.iter_mut().filter(|change| change.after.is_some()) {
+        let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
+            continue;
+        };
+        let is_affected = |located: &&&PoolRegression<'a>| {
+            located
+                .pool()
+                .filter(|_| entry.list == ImpactEntryKind::ImageVersion)
+                .is_none_or(|pool| {
+                    change.machine_types.contains(&pool.machine_type)
+                        && (pool.in_place || !dead_end.in_place)
+                })
+        };
+        let affected_pools = arrivals
+            .get(entry)
+            .into_iter()
+            .flatten()
+            .filter(is_affected);
+        let pools: Vec<_> = affected_pools.map(|located| located.affected).collect();
+        change.pools.extend(pools);
+    }
 }
 
 /// Whether the change removes a version that the manifest omits or abbreviates. The Shoot may well
@@ -255,135 +276,4 @@ fn loses_assumed_version<'a>(
 fn machine_and_image<'a>(pool: &MaintainedPool<'a>) -> (&'a str, &'a str, &'a str) {
     let (image, version) = (pool.image).map_or(("", ""), |image| (image.name, image.version));
     (pool.machine_type, image, version)
-}
-
-/// Compares the next maintenance window.
-fn compare_maintenance<'a>(
-    comparison: ProfileComparison<'_, 'a>,
-    cluster: &Cluster<'a>,
-    users: &[AffectedPool<'a>],
-) -> Vec<Change<'a>> {
-    let sides = [comparison.old, comparison.new];
-    let Some(pool) = cluster.pools.first() else {
-        return compare_control_plane(comparison, cluster, users)
-            .into_iter()
-            .collect();
-    };
-    let Some(image) = pool.image else {
-        return Vec::new();
-    };
-    let [before, after] =
-        sides.map(|revision| revision.maintenance.images(cluster, comparison.now));
-    let (was, is) = (
-        describe_image_window(&before),
-        describe_image_window(&after),
-    );
-    let targets = [&was, &is].map(|window| window.as_ref()?.target());
-    // Whether the target has a provider image depends on the region.
-    let mut by_artifact: BTreeMap<Option<&'static str>, Change<'a>> = BTreeMap::new();
-    let mut by_region: BTreeMap<&'a str, (Option<MissingArtifact>, bool)> = BTreeMap::new();
-    for user in users {
-        let (missing, is_changed) = by_region.entry(user.region).or_insert_with(|| {
-            let missing =
-                |revision, target| find_missing_artifact(revision, pool, target, user.region);
-            let target_missing = missing(comparison.new, targets[1]);
-            let is_changed = was != is
-                || target_missing.is_some() && missing(comparison.old, targets[0]).is_none();
-            (target_missing, is_changed)
-        });
-        if !*is_changed {
-            continue;
-        }
-        let change = by_artifact
-            .entry(missing.as_ref().map(|missing| missing.why.code()))
-            .or_insert_with(|| {
-                let versions = std::iter::once(image.version).chain(targets.into_iter().flatten());
-                let affected: Vec<(&str, &str)> =
-                    versions.map(|version| (image.name, version)).collect();
-                let causes = if was == is {
-                    vec![ImpactCause::ChangedProviderPart]
-                } else {
-                    comparison.maintenance_causes(image.name, Some(pool.machine_type), &affected)
-                };
-                let mut change = Change::new(ImpactDetail::Maintenance(missing.clone()), causes);
-                change.entry = Some(ImpactEntry::nested(
-                    ImpactEntryKind::ImageVersion,
-                    image.name,
-                    image.version,
-                ));
-                (change.before, change.after) = (was.clone(), is.clone());
-                if sides.map(|revision| revision.machines.contains_key(pool.machine_type))
-                    == [true, false]
-                {
-                    // The missing machine type breaks maintenance, regardless of the image version.
-                    change.entry = Some(ImpactEntry::new(
-                        ImpactEntryKind::MachineType,
-                        pool.machine_type,
-                    ));
-                    change.machine_types.push(pool.machine_type);
-                    change.images.push((image.name, image.version));
-                }
-                if missing.is_some() {
-                    let target = targets[1]
-                        .and_then(|target| comparison.new.versions.get(&(image.name, target)));
-                    let target = target.map(|index| comparison.new.image_version(*index));
-                    change.new =
-                        target.and_then(|target| comparison.new.place(target.version().span));
-                }
-                change
-            });
-        if missing.is_some() {
-            change.regions.push(user.region);
-        }
-        change.pools.push(*user);
-    }
-    for change in by_artifact.values_mut() {
-        change.regions.sort_unstable();
-        change.regions.dedup();
-    }
-    by_artifact.into_values().collect()
-}
-
-fn compare_control_plane<'a>(
-    comparison: ProfileComparison<'_, 'a>,
-    cluster: &Cluster<'a>,
-    users: &[AffectedPool<'a>],
-) -> Option<Change<'a>> {
-    let plans = [comparison.old, comparison.new]
-        .map(|revision| revision.maintenance.plan(cluster, comparison.now));
-    let [was, is] = plans.each_ref().map(describe_kubernetes_window);
-    if was == is {
-        return None;
-    }
-    let mut affected = vec![cluster.kubernetes];
-    affected.extend(was.iter().chain(&is).filter_map(ChangeValue::target));
-    let causes = comparison.kubernetes_causes(&affected);
-    let mut change = Change::new(ImpactDetail::Maintenance(None), causes);
-    change.entry = Some(version_entry(("", cluster.kubernetes)));
-    (change.before, change.after) = (was, is);
-    change.pools.extend(users);
-    Some(change)
-}
-
-/// The result of a window for the control plane, or `None` for no update.
-pub(super) fn describe_kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<ChangeValue> {
-    describe_outcome(&plan.kubernetes.outcome)
-}
-
-/// The result of a window for the image of a single pool.
-pub(super) fn describe_image_window(
-    images: &Result<Vec<ImageStep<'_>>, ImagesFault>,
-) -> Option<ChangeValue> {
-    match images {
-        Ok(steps) => describe_outcome(&steps.first()?.outcome),
-        Err(_) => Some(ChangeValue::Fails),
-    }
-}
-
-fn describe_outcome(outcome: &Outcome<'_>) -> Option<ChangeValue> {
-    if outcome.fails() {
-        Some(ChangeValue::Fails)
-    } else {
-        Some(ChangeValue::Target(outcome.moves()?.to.to_owned()))
-    }
 }

@@ -1,11 +1,40 @@
-//! The released functions that take or return [`Impact`]s. Commands use [`Change`] instead.
+//! The released [`Impact`], and the functions that take or return it. Commands use [`Change`], from
+//! which `compat` derives it.
 
 use super::merging::ChangeMerger;
 use super::{
-    Change, ChangeValue, Impact, ImpactEntryKind, ImpactKind, Lifecycle, ProfileRevision,
+    AffectedPool, Change, ImpactCause, ImpactDetail, ImpactEntry, ProfileRevision,
     ReferencingShoot, ShootRevision, profile_changes, shoot_changes,
 };
+use crate::analysis::forecast::ProfileEditsCache;
 use crate::base::model::time::Time;
+use crate::base::source::Place;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Impact<'a> {
+    pub what: ImpactDetail<'a>,
+    /// The possible causes, most likely first.
+    pub causes: Vec<ImpactCause>,
+    /// The added, removed or modified entry.
+    pub entry: Option<ImpactEntry<'a>>,
+    pub machine_types: Vec<&'a str>,
+    pub volume_types: Vec<&'a str>,
+    /// The affected image versions, for all listed machine types. An empty version means the whole
+    /// image.
+    pub images: Vec<(&'a str, &'a str)>,
+    /// The affected regions. Empty means all.
+    pub regions: Vec<&'a str>,
+    /// The old value, if any.
+    pub before: Option<String>,
+    /// The new value, if any.
+    pub after: Option<String>,
+    /// The location in the old revision.
+    pub old: Option<Place>,
+    /// The location in the new revision.
+    pub new: Option<Place>,
+    /// The affected worker pools of the Shoots in the input.
+    pub pools: Vec<AffectedPool<'a>>,
+}
 
 /// Computes the impacts of a profile change applied at `now`. `users` are the Shoots that reference
 /// the profile in both revisions.
@@ -16,7 +45,8 @@ pub fn compare_profiles<'a>(
     users: &[ReferencingShoot<'a>],
     now: Time,
 ) -> Vec<Impact<'a>> {
-    to_impacts(&profile_changes(old, new, users, now).0)
+    let edits = ProfileEditsCache::default().compare(old.usable, new.usable);
+    to_impacts(&profile_changes(old, new, &edits, users, now).0)
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
@@ -27,7 +57,10 @@ pub fn compare_shoots<'a>(
     new: ShootRevision<'_, 'a>,
     now: Time,
 ) -> Vec<Impact<'a>> {
-    to_impacts(&shoot_changes(old, new, now))
+    let profiles = old.profile.zip(new.profile);
+    let forecasters = profiles.map(|(old, new)| [old.forecaster(now), new.forecaster(now)]);
+    let forecasters = forecasters.as_ref().map(<[_; 2]>::each_ref);
+    to_impacts(&shoot_changes(old, new, forecasters))
 }
 
 /// Merges the impacts on unchanged NamespacedCloudProfiles into those of their parent.
@@ -61,43 +94,4 @@ impl<'a> ImpactMerger<'a> {
 
 fn to_impacts<'a>(changes: &[Change<'a>]) -> Vec<Impact<'a>> {
     changes.iter().map(Change::to_impact).collect()
-}
-
-/// Reads the documented notation of the values that a caller of the library passes in.
-impl<'a> From<Impact<'a>> for Change<'a> {
-    fn from(mut impact: Impact<'a>) -> Self {
-        let [before, after] = [impact.before.take(), impact.after.take()].map(|text| {
-            text.map(|text| read_value(&impact, &text).unwrap_or(ChangeValue::Text(text)))
-        });
-        Self {
-            impact,
-            before,
-            after,
-            risk: None,
-            is_superseded: false,
-        }
-    }
-}
-
-fn read_value(impact: &Impact<'_>, text: &str) -> Option<ChangeValue> {
-    Some(match (impact.kind(), text) {
-        (ImpactKind::Maintenance, "fails") => ChangeValue::Fails,
-        (ImpactKind::Maintenance, _) => ChangeValue::Target(text.to_owned()),
-        (ImpactKind::Stuck, "now") => ChangeValue::Expiration(Time::MIN),
-        (ImpactKind::Stuck, _) => ChangeValue::Expiration(Time::parse(text).ok()?),
-        (ImpactKind::Classification, _) => {
-            let mut stages = text.split("; ");
-            let current = stages.next()?.to_owned();
-            let later = stages.map(|stage| {
-                let (stage, date) = stage.split_once(" after ")?;
-                Some((Time::parse(date).ok()?, stage.to_owned()))
-            });
-            let later = later.collect::<Option<_>>()?;
-            ChangeValue::Lifecycle(Lifecycle { current, later })
-        }
-        _ if impact.list() == Some(ImpactEntryKind::Setting) => {
-            ChangeValue::Enabled(text.parse().ok()?)
-        }
-        _ => return None,
-    })
 }

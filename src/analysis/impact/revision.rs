@@ -10,9 +10,9 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
-use crate::gardener::maintenance::{MaintainedPool, Maintenance};
+use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
-use crate::gardener::provider::lookup::{Catalog, MissingArtifact};
+use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ProfileCatalog;
 
 /// One revision of a profile, with indexes for lookups by name.
@@ -200,22 +200,4 @@ pub(super) fn select_flavor(
         .collect();
     let flavors = (!flavors.is_empty()).then(|| ChangeValue::from_flavors(&flavors));
     (compatibility.compatible, flavors)
-}
-
-/// Why there is no provider image for the `target` version of a pool, if that is certain.
-pub(super) fn find_missing_artifact<'a>(
-    revision: &ProfileRevision<'a>,
-    pool: &MaintainedPool<'a>,
-    target: Option<&str>,
-    region: &'a str,
-) -> Option<MissingArtifact> {
-    let image = (pool.image?.name, target?);
-    let artifact = revision.catalog.as_ref()?.find_for(
-        image,
-        region,
-        pool.machine_type,
-        pool.architecture,
-        pool.demand,
-    );
-    artifact.err().filter(MissingArtifact::is_certain)
 }

@@ -1,9 +1,9 @@
 //! Describes a regression of a forecast, and names the profile entries that it involves.
 
-use super::rejections::{find_rejected_entry, find_version, version_entry};
+use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::risk::PoolRegression;
 use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
-use crate::analysis::forecast::{Harm, VersionMove};
+use crate::analysis::forecast::{FlavorValues, Harm, VersionMove};
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
@@ -77,8 +77,8 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             "maintenance will update {}, a variant for other hardware",
             describe_update(*update)
         ),
-        Harm::FlavorChanged(version, flavors) => {
-            let [old, new] = (flavors.each_ref()).map(|flavors| ChangeValue::from_flavors(flavors));
+        Harm::FlavorChanged(version, [old, new]) => {
+            let (old, new) = (describe_flavors(old, new), describe_flavors(new, old));
             let version = format_version(*version);
             format!("flavor changed for {version}: {old} → {new}")
         }
@@ -91,12 +91,31 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
     }
 }
 
+/// Omits the capabilities that a single flavor shares with the `other` one.
+fn describe_flavors(flavors: &[FlavorValues<'_>], other: &[FlavorValues<'_>]) -> ChangeValue {
+    if let ([flavor], [other]) = (flavors, other) {
+        let mut differing = flavor.clone();
+        differing.retain(|capability| !other.contains(capability));
+        if !differing.is_empty() {
+            return ChangeValue::from_flavors(&[differing]);
+        }
+    }
+    ChangeValue::from_flavors(flavors)
+}
+
 /// Returns why it happens, unless the effect says that already.
 fn describe_reason(located: &PoolRegression<'_>) -> Option<String> {
     let describe_replacement = |old: &[(&str, &str)], new: Option<&[(&str, &str)]>| {
-        let new = new.map_or_else(|| "none".to_owned(), format_fields);
-        let region = located.affected.region;
-        format!("{} → {new} in {region}", format_fields(old))
+        let (old, new) = match (old, new) {
+            ([(field, old)], Some([(same, new)])) if field == same => {
+                ((*old).to_owned(), (*new).to_owned())
+            }
+            _ => (
+                format_fields(old),
+                new.map_or_else(|| "none".to_owned(), format_fields),
+            ),
+        };
+        format!("{old} → {new} in {}", located.affected.region)
     };
     Some(match &located.regression.harm {
         Harm::NoArtifact(_, missing) => format!(

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::causes::{ProfileComparison, image_requirements};
-use crate::analysis::impact::revision::{machine_key, version_key};
+use crate::analysis::impact::causes::ProfileComparison;
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
     MissingUpgradePath, ProfileRevision,
 };
-use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{StuckOn, UpdateFailure};
@@ -81,12 +80,10 @@ pub(super) fn compare_upgrade_paths<'a>(
     changes: &mut Vec<Change<'a>>,
 ) {
     let (old, new) = (comparison.old, comparison.new);
-    if is_maintenance_unchanged(comparison) {
-        return;
-    }
+    let images = select_changed_images(comparison);
     let (before, after) = (
-        find_dead_ends(old, comparison.now),
-        find_dead_ends(new, comparison.now),
+        find_dead_ends(old, &images, comparison.now),
+        find_dead_ends(new, &images, comparison.now),
     );
     let shared: Vec<&'a str> = new
         .kubernetes
@@ -180,43 +177,18 @@ pub(super) fn compare_upgrade_paths<'a>(
     }
 }
 
-/// Whether all inputs of maintenance are unchanged. This is much cheaper than computing upgrade
-/// paths.
-fn is_maintenance_unchanged<'a>(comparison: ProfileComparison<'_, 'a>) -> bool {
+/// The images whose upgrade paths may differ. Computing those is expensive.
+fn select_changed_images<'a>(comparison: ProfileComparison<'_, 'a>) -> BTreeSet<&'a str> {
     let (old, new) = (comparison.old, comparison.new);
-    let kubernetes = |revision: &ProfileRevision<'a>| -> Vec<(&'a str, LifecycleTimeline<'a>)> {
-        revision
-            .spec()
-            .kubernetes_versions
-            .iter()
-            .map(|version| (*version.version, lifecycle_timeline(version)))
-            .collect()
+    let has_same_kubelets = old.kubernetes.keys().eq(new.kubernetes.keys());
+    let may_change = |image: &&MachineImage<'a>| {
+        let mut versions = image.versions.iter();
+        comparison.edits.may_change_updates(*image.name)
+            || !has_same_kubelets
+                && versions.any(|version| version.kubelet_version_constraint.is_some())
     };
-    let machines = |revision: &ProfileRevision<'a>, other: &ProfileRevision<'a>| -> Vec<_> {
-        let in_both = revision
-            .machines
-            .iter()
-            .filter(|(name, _)| other.machines.contains_key(*name));
-        let types = in_both.map(|(_, index)| revision.machine_type(*index));
-        types
-            .map(|machine| (machine.usable.value, machine_key(machine)))
-            .collect()
-    };
-    let images = |revision: &ProfileRevision<'a>| -> Vec<_> {
-        let versions = revision.matcher.versions().iter().map(|entry| {
-            let (image, version) = (entry.image, entry.version);
-            (
-                (*image.name, image.update_strategy.value),
-                *version.version(),
-                lifecycle_timeline(&version.expirable),
-                image_requirements(version),
-                version_key(version),
-            )
-        });
-        versions.collect()
-    };
-    let lists = kubernetes(old) == kubernetes(new) && images(old) == images(new);
-    lists && comparison.vocabulary.is_empty() && machines(old, new) == machines(new, old)
+    let images = new.spec().machine_images.iter().filter(may_change);
+    images.map(|image| *image.name).collect()
 }
 
 /// Looks up a version in one revision.
@@ -247,10 +219,15 @@ fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'
 
 fn find_dead_ends<'a>(
     revision: &ProfileRevision<'a>,
+    images: &BTreeSet<&str>,
     now: Time,
 ) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
     let mut by_version: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
-    for dead_end in revision.maintenance.dead_ends(now, Time::MAX) {
+    let is_selected = |image: &str| images.contains(image);
+    for dead_end in revision
+        .maintenance
+        .select_dead_ends(now, Time::MAX, is_selected)
+    {
         let (key, selector) = match dead_end.on {
             StuckOn::Kubernetes(index) => {
                 let Some(entry) = revision.spec().kubernetes_versions.get(index) else {

@@ -2,12 +2,10 @@
 
 use std::cmp::Ordering;
 
-use crate::analysis::impact::ProfileRevision;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::natural::natural_all;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Place;
-use crate::gardener::shoot::{ProfileAvailability, default_shoot};
 
 /// A worker pool, or the whole Shoot if `pool` is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,19 +52,4 @@ pub struct ReferencingShoot<'a> {
     /// Whether the Shoot's manifest changes. If so, its added and modified pools are reported with
     /// the Shoot.
     pub changed: bool,
-}
-
-impl<'a> ReferencingShoot<'a> {
-    /// Defaults the old revision and, if the Shoot changes, the new one.
-    pub(super) fn apply_defaults(
-        &self,
-        old: &ProfileRevision<'a>,
-        new: &ProfileRevision<'a>,
-    ) -> Option<(Shoot<'a>, Option<Shoot<'a>>)> {
-        let apply_defaults = |item: &'a DecodedObject<'a>, revision: &ProfileRevision<'a>| {
-            Some(default_shoot(&item.shoot()?, ProfileAvailability::Offer(&revision.offer)).shoot)
-        };
-        let changed = self.changed.then(|| apply_defaults(self.new, new));
-        Some((apply_defaults(self.old, old)?, changed.flatten()))
-    }
 }

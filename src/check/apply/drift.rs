@@ -97,7 +97,7 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
             shoots.insert(id, result);
         }
     }
-    before.plan_maintenance(&ids, &mut |id, updates| {
+    before.forecast_updates(&ids, &mut |id, updates| {
         let Some(result) = shoots.get_mut(&id) else {
             return;
         };

@@ -1,17 +1,17 @@
-//! Runs a maintenance window on stored Shoots.
+//! Applies the forecast of the next maintenance window to stored Shoots.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
+use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
-use crate::check::apply::admission::is_rejection;
 use crate::check::apply::defaulting::readable_profile;
 use crate::check::apply::object::{MaterializedObjects, MergedRequest};
 use crate::check::apply::store::{BATCH_SIZE, Store};
 use crate::check::lint;
 use crate::gardener::apply::{ShootVersions, VersionField};
-use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::validation::plan_cleanup;
 
 /// A version field, and the version to which maintenance updates it.
@@ -26,7 +26,7 @@ impl Store<'_> {
             .filter(|(_, object)| object.kind() == ObjectKind::Shoot);
         let ids: Vec<usize> = shoots.map(|(id, _)| id).collect();
         let mut requests = Vec::new();
-        self.plan_maintenance(&ids, &mut |id, updates| {
+        self.forecast_updates(&ids, &mut |id, updates| {
             let Some(stored) = self.get(id) else { return };
 
             let (mut updated, mut overlay) = (stored.clone(), stored.overlay_copy());
@@ -41,17 +41,13 @@ impl Store<'_> {
             updated.overlay = Some(Arc::new(overlay));
             requests.push(MergedRequest::new(id, updated, Some(stored.content())));
         });
-        let findings = self.validate(&requests.iter().collect::<Vec<_>>());
-        let defaulted = self.with_defaults(&requests, true);
-        for ((request, object), findings) in requests.iter().zip(defaulted).zip(findings) {
-            if !findings.iter().any(is_rejection) {
-                self.set(request.id, Some(object));
-            }
+        for (request, object) in requests.iter().zip(self.with_defaults(&requests, true)) {
+            self.set(request.id, Some(object));
         }
     }
 
     /// Calls `visit` for each of the given Shoots that the next window would update.
-    pub(super) fn plan_maintenance(
+    pub(super) fn forecast_updates(
         &self,
         ids: &[usize],
         visit: &mut dyn FnMut(usize, &[VersionUpdate<'_>]),
@@ -70,16 +66,29 @@ impl Store<'_> {
                 &self.settings.provider_rules,
             );
             let matchers = snapshot.referred().matchers(self.settings.preview);
-            let planners = lint::build_planners(&matchers, self.settings.now);
-            for (id, shoot) in ids.into_iter().zip(&shoots.items) {
-                let Some(planner) =
-                    readable_profile(&snapshot, shoot).and_then(|index| planners.get(&index))
+            let now = self.settings.now;
+            let planners = lint::build_planners(&matchers, now);
+            let catalogs = lint::build_catalogs(&matchers, now);
+            let mut forecasters = BTreeMap::new();
+            for (index, (profile, _)) in &matchers {
+                if let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index)) {
+                    let forecaster =
+                        Forecaster::new(profile, plans.maintenance(), catalog, (now, now));
+                    forecasters.insert(*index, forecaster);
+                }
+            }
+            for (id, item) in ids.into_iter().zip(&shoots.items) {
+                let shoot = &Shoot::read(item.cursor());
+                let Some(window) = readable_profile(&snapshot, item)
+                    .and_then(|index| forecasters.get(&index))
+                    .and_then(|forecaster| {
+                        forecaster.forecast_next_window(ForecastSubject { item, shoot })
+                    })
                 else {
                     continue;
                 };
-                let cluster = Cluster::new(&Shoot::read(shoot.cursor()));
-                let maintained = cluster.after(&planner.of(&cluster));
-                let updates: Vec<_> = ShootVersions::read(shoot.cursor())
+                let maintained = window.resulting_cluster();
+                let updates: Vec<_> = ShootVersions::read(item.cursor())
                     .fields
                     .into_iter()
                     .filter_map(|field| Some((field, field.value_in(&maintained)?)))

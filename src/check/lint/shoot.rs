@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use super::shoot_forecast::add_forecast_warnings;
 use super::shoot_validation::{add_violations, is_stored};
-use crate::analysis::forecast::build_image_lookup;
+use crate::analysis::forecast::{ForecastSubject, build_image_lookup, plan_for_lint};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::manifest_gaps::ManifestGaps;
@@ -21,7 +21,7 @@ use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
 use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
-use crate::gardener::maintenance::{Cluster, Maintenance, PlanCache};
+use crate::gardener::maintenance::{Maintenance, PlanCache};
 use crate::gardener::shoot::{
     self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
     ProfileCatalog, ShootError, ShootRequest, SubmittedShoot, decide_admission,
@@ -214,10 +214,10 @@ pub(super) fn lint_shoot<'a>(
     let maintained = profile_index.and_then(|index| profiles.maintenance.get(&index));
     let planned = maintained
         .filter(|_| admitted.mutation.is_empty())
-        .map(|plans| {
-            let cluster = Cluster::new(&admitted.shoot);
-            let plan = plans.of(&cluster);
-            PlannedMaintenance { cluster, plan }
+        .and_then(|plans| {
+            let shoot = &admitted.shoot;
+            let (cluster, plan) = plan_for_lint(plans, ForecastSubject { item, shoot })?;
+            Some(PlannedMaintenance { cluster, plan })
         });
     let candidates: Vec<&DecodedObject<'_>> =
         profiles.profiles.candidates_with_same_name(item).collect();

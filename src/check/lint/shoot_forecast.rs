@@ -29,7 +29,7 @@ pub(super) fn add_forecast_warnings<'a>(
     let is_forced = (planned.plan.outcomes())
         .any(|outcome| outcome.moves().is_some_and(|update| update.cause.forces()));
     let (item, shoot, now) = (view.item, &view.judged.shoot, view.settings.now);
-    if !is_rejected && !is_forced || item.object.meta.is_deleted() {
+    if !is_rejected && !is_forced {
         return;
     }
     // A manifest's own errors already cover this. Those of a Shoot from `--stored` are not shown.

@@ -111,6 +111,16 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// sorted by date and then in profile order.
     #[must_use]
     pub fn dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
+        self.select_dead_ends(now, until, |_| true)
+    }
+
+    /// Like [`Self::dead_ends`], for Kubernetes and the selected images.
+    pub(crate) fn select_dead_ends(
+        &self,
+        now: Time,
+        until: Time,
+        is_selected: impl Fn(&str) -> bool,
+    ) -> Vec<DeadEndVersion<'t>> {
         let mut dead_ends = Vec::new();
         let timeline = self.kubernetes_timeline(now, until);
         for (expiring, outcome) in self.kubernetes_outcomes(&timeline) {
@@ -122,8 +132,10 @@ impl<'t> Maintenance<'_, '_, 't> {
                 });
             }
         }
-        for image in 0..self.matcher.profile().machine_images.len() {
-            self.image_dead_ends(image, now, until, &mut dead_ends);
+        for (index, image) in self.matcher.profile().machine_images.iter().enumerate() {
+            if is_selected(*image.name) {
+                self.image_dead_ends(index, now, until, &mut dead_ends);
+            }
         }
         dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
         dead_ends

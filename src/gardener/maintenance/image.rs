@@ -139,6 +139,26 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         })
     }
 
+    /// Whether the profile lists a pool's machine type and image. Otherwise no image is updated.
+    pub(crate) fn has_machine_and_image(&self, pool: &MaintainedPool<'_>) -> bool {
+        let mut images = self.matcher.profile().machine_images.iter();
+        let is_listed = |name| images.any(|image| is_same_name(*image.name, name));
+        self.machine(pool.machine_type).is_some()
+            && pool.image.map(|image| image.name).is_none_or(is_listed)
+    }
+
+    /// Whether two Kubernetes versions have the same minor version, and satisfy the same kubelet
+    /// constraints.
+    pub(crate) fn are_interchangeable(&self, first: &str, second: &str) -> bool {
+        let (Some(first), Some(second)) = (Version::parse(first), Version::parse(second)) else {
+            return false;
+        };
+        let agrees =
+            |index| self.allows_kubelet(index, &first) == self.allows_kubelet(index, &second);
+        (first.major, first.minor, first.pre) == (second.major, second.minor, second.pre)
+            && (0..self.constraints.len()).all(agrees)
+    }
+
     pub(super) fn version_text(&self, index: usize) -> &'t str {
         self.matcher.versions()[index].version.version().value
     }

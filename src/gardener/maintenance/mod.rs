@@ -2,6 +2,8 @@
 //! pure functions of the Shoot, its profile and the reference time, and produce no findings or
 //! output.
 
+#![expect(clippy::disallowed_methods, reason = "this is the planner")]
+
 mod choose;
 mod cluster;
 mod dead_ends;

@@ -14,6 +14,6 @@ mod values;
 
 pub(crate) use change::{CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange};
 pub(crate) use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
-pub(crate) use operations::{plan_requested_maintenance, requests_maintenance};
+pub(crate) use operations::{list_maintenance_effects, requests_maintenance};
 pub(crate) use range::NodeRange;
 pub(crate) use state::{PoolState, ProfileNodeSettings, ShootState, is_hibernated};

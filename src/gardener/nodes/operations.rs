@@ -5,8 +5,7 @@ use std::collections::HashSet;
 use super::causes::kubernetes_effect;
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
 use super::state::{PoolState, ShootState};
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Maintenance};
+use crate::gardener::maintenance::Cluster;
 
 const OPERATION: &str = "gardener.cloud/operation";
 const MAINTAIN: &str = "maintain";
@@ -24,13 +23,11 @@ pub(crate) fn requests_maintenance(shoot: &ShootState<'_>) -> bool {
     shoot.annotation(OPERATION).string().value.trim() == MAINTAIN
 }
 
-/// Returns the effect of one maintenance run on each pool that it updates.
-pub(crate) fn plan_requested_maintenance<'a>(
+/// Returns the effect on each pool that a maintenance window updates from `cluster` to `maintained`.
+pub(crate) fn list_maintenance_effects<'a>(
     cluster: &Cluster<'a>,
-    maintenance: &Maintenance<'_, '_, 'a>,
-    now: Time,
+    maintained: &Cluster<'a>,
 ) -> Vec<(&'a str, NodeEffect)> {
-    let maintained = cluster.after(&maintenance.plan(cluster, now));
     let pools = cluster.pools.iter().zip(&maintained.pools);
     let effects = pools.filter_map(|(old, new)| {
         let before = old.kubernetes.unwrap_or(cluster.kubernetes);

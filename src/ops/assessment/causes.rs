@@ -3,33 +3,17 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::impact::{
-    AffectedPool, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, Risk,
-    ShootRisk,
+    Change, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, ShootRisk,
 };
 use crate::base::config::risk::RiskKind;
+use crate::base::model::version::Version;
 use crate::ops::diff::ComparedObject;
 
 /// What happens to some of the affected Shoots.
-#[derive(Clone, Copy)]
-pub(crate) enum RiskEffect<'a> {
-    Change(&'a Change<'a>, Risk),
-    Shoots(&'a ShootRisk<'a>),
-}
-
-impl<'a> RiskEffect<'a> {
-    pub(crate) fn risk(self) -> Risk {
-        match self {
-            Self::Change(_, risk) => risk,
-            Self::Shoots(&ShootRisk { kind, date, .. }) => Risk { kind, date },
-        }
-    }
-
-    pub(crate) fn pools(self) -> &'a [AffectedPool<'a>] {
-        match self {
-            Self::Change(change, _) => &change.pools,
-            Self::Shoots(risk) => &risk.pools,
-        }
-    }
+pub(crate) struct RiskEffect<'a> {
+    pub risk: &'a ShootRisk<'a>,
+    /// The changes that lead to it, most severe first. They help to find and describe its cause.
+    pub changes: Vec<&'a Change<'a>>,
 }
 
 /// Identifies a cause within one comparison.
@@ -85,22 +69,20 @@ impl<'a> CauseFinder<'a> {
         }
     }
 
-    pub(crate) fn find(&mut self, effect: RiskEffect<'a>) -> CauseId {
-        let (entries, kind) = (involved_entries(effect), effect.risk().kind);
-        let cause = match effect {
-            RiskEffect::Change(change, _) => change.causes.first().copied(),
-            RiskEffect::Shoots(_) => self.matching_cause(kind, &entries),
-        };
-        let pool = (effect.pools().first())
-            .filter(|_| self.object.is_shoot())
-            .map_or("", |pool| pool.pool);
-        let edit = match effect {
+    pub(crate) fn find(&mut self, effect: &RiskEffect<'a>) -> CauseId {
+        let (change, kind) = (effect.changes.first().copied(), effect.risk.kind);
+        let cause = change.and_then(|change| change.causes.first().copied());
+        let entries = list_suspected_entries(effect);
+        let pool = effect.risk.pools.first().filter(|_| self.object.is_shoot());
+        let pool = pool.map_or("", |pool| pool.pool);
+        let edit = match change {
             _ if self.object.is_shoot() => self.only_edit(|edit| {
                 let edited = edit.pools.first().map_or("", |pool| pool.pool);
                 edited.is_empty() || pool.is_empty() || edited == pool
             }),
-            RiskEffect::Change(change, _) if is_edit(change) => {
-                (change.entry.as_ref()).and_then(|entry| self.edits.get(entry).copied())
+            Some(change) if is_edit(change) => {
+                let entry = change.entry.as_ref();
+                entry.and_then(|entry| self.edits.get(entry).copied())
             }
             _ => self.profile_edit(cause, &entries),
         };
@@ -143,26 +125,8 @@ impl<'a> CauseFinder<'a> {
             ) => None,
             _ => (entries.iter())
                 .find_map(|entry| self.edits.get(entry).copied())
-                .or_else(|| {
-                    // An edit of another version can take away the upgrade path.
-                    let entry = entries.first()?;
-                    self.only_edit(|edit| {
-                        (edit.entry.as_ref()).is_some_and(|edited| {
-                            (edited.list, edited.of) == (entry.list, entry.of)
-                        })
-                    })
-                }),
+                .or_else(|| self.only_edit(|edit| may_change_target(edit, entries))),
         }
-    }
-
-    /// Returns the cause of a change with the same kind of risk for one of `entries`.
-    fn matching_cause(&self, kind: RiskKind, entries: &[ImpactEntry<'a>]) -> Option<ImpactCause> {
-        self.object.details.changes.iter().find_map(|change| {
-            let risk = change.risk.filter(|risk| risk.kind == kind)?;
-            let involved = involved_entries(RiskEffect::Change(change, risk));
-            let is_match = entries.iter().any(|entry| involved.contains(entry));
-            change.causes.first().copied().filter(|_| is_match)
-        })
     }
 
     /// Returns the position of the edit that `matches`, if there is exactly one.
@@ -187,30 +151,29 @@ fn is_edit(change: &Change<'_>) -> bool {
         )
 }
 
-/// Returns the entries whose edit can have this effect, most likely first.
-fn involved_entries(effect: RiskEffect<'_>) -> Vec<ImpactEntry<'_>> {
-    let change = match effect {
-        RiskEffect::Shoots(risk) => return risk.entries.clone(),
-        RiskEffect::Change(change, _) => change,
+/// Whether an edit concerns a version that maintenance could update one of `entries` to.
+fn may_change_target(edit: &Change<'_>, entries: &[ImpactEntry<'_>]) -> bool {
+    let is_higher = |edited: &ImpactEntry<'_>, entry: &ImpactEntry<'_>| {
+        (edited.list, edited.of) == (entry.list, entry.of)
+            && Version::parse(&edited.name) > Version::parse(&entry.name)
     };
-    let mut entries: Vec<_> = change.entry.iter().cloned().collect();
-    if let Some(entry) = &change.entry {
-        let values = [&change.after, &change.before].into_iter().flatten();
-        let targets = values.filter_map(ChangeValue::target);
-        entries.extend(targets.map(|name| ImpactEntry::nested(entry.list, entry.of, name)));
-        if change.missing().is_some() && entries.len() > 1 {
-            // It is the target that lacks a provider image.
-            entries.swap(0, 1);
-        }
-    }
-    let images = (change.images.iter()).map(|&(image, version)| {
-        ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version)
-    });
-    let machines = (change.machine_types.iter())
+    let edited = edit.entry.as_ref();
+    edited.is_some_and(|edited| entries.iter().any(|entry| is_higher(edited, entry)))
+}
+
+/// Returns the entries whose edit can have this effect, most likely first.
+fn list_suspected_entries<'a>(effect: &RiskEffect<'a>) -> Vec<ImpactEntry<'a>> {
+    let change = effect.changes.first();
+    let machines = change
+        .filter(|change| change.causes.first() == Some(&ImpactCause::ChangedMachineType))
+        .into_iter()
+        .flat_map(|change| &change.machine_types)
         .map(|name| ImpactEntry::new(ImpactEntryKind::MachineType, *name));
-    if change.causes.first() == Some(&ImpactCause::ChangedMachineType) {
-        entries.splice(..0, machines);
-    }
-    entries.extend(images);
-    entries
+    // The next window names its previous target, which the change may have removed.
+    let previous = change.and_then(|change| {
+        let (entry, target) = (change.entry.as_ref()?, change.before.as_ref()?.target()?);
+        Some(ImpactEntry::nested(entry.list, entry.of, target.to_owned()))
+    });
+    let entries = effect.risk.entries.iter().cloned();
+    machines.chain(entries).chain(previous).collect()
 }

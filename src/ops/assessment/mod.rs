@@ -6,22 +6,23 @@
 mod causes;
 mod nodes;
 mod policy;
+mod risk_index;
 mod risks;
 mod summary;
-mod updates;
 
 use std::collections::{BTreeSet, HashMap};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::impact::{Change, ImpactKind, Risk};
+use crate::analysis::impact::{Change, ImpactKind};
 use crate::base::finding::Finding;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
-    ChangeState, ChangeVerdict, ComparedObject, Comparison, MISSING_PROFILE_RULES, NO_SHOOTS,
-    NodeStep, OpenQuestion, OpenReason, UnanalyzedField,
+    ChangeState, ComparedObject, Comparison, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
+    OpenQuestion, OpenReason, UnanalyzedField,
 };
 
 pub(crate) use causes::{CauseId, RiskEffect};
@@ -75,7 +76,7 @@ pub(crate) struct Assessment<'a> {
     /// The questions that the policy raises in addition to those of the comparison.
     pub orphan_questions: Vec<&'a OpenQuestion>,
     pub summary: Summary,
-    pub updates: updates::RiskyUpdates<'a>,
+    pub risks: risk_index::RiskIndex<'a>,
     pub policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
     /// The removals that the API server rejects, by the old location of their entry.
@@ -117,7 +118,7 @@ impl<'a> Assessment<'a> {
             summary: Summary::new(diff, exit),
             policy,
             exit,
-            updates: updates::RiskyUpdates::default(),
+            risks: risk_index::RiskIndex::default(),
             rejected_removals: HashMap::new(),
         };
         assessment.summary.lacks_shoots =
@@ -137,6 +138,7 @@ impl<'a> Assessment<'a> {
             assessment.add_findings(category, [note.clone()]);
         }
         assessment.add_objects();
+        assessment.add_risks_and_changes();
         assessment
     }
 
@@ -147,15 +149,6 @@ impl<'a> Assessment<'a> {
     ) {
         for finding in findings {
             self.add(category, ItemContent::Finding(Box::new(finding)));
-        }
-    }
-
-    /// Whether the API server accepts the change and the later updates of its Shoots.
-    pub(crate) fn server_verdict(&self) -> ChangeVerdict {
-        match self.comparison.diff.verdict() {
-            _ if self.summary.blocked_shoots > 0 => ChangeVerdict::Refused,
-            ChangeVerdict::Accepted if !self.orphan_questions.is_empty() => ChangeVerdict::NotKnown,
-            verdict => verdict,
         }
     }
 
@@ -211,29 +204,12 @@ impl<'a> Assessment<'a> {
     }
 
     fn add_objects(&mut self) {
-        let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
-        let (mut risks, mut changes, mut denied) = (Vec::new(), Vec::new(), BTreeSet::new());
         let diff = &self.comparison.diff;
         let reported: BTreeSet<_> = (diff.refused.iter().chain(&diff.unchecked))
             .map(|finding| (&*finding.subject, finding.field.to_string()))
             .collect();
         let rejected: BTreeSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
-        for (index, object) in self.comparison.objects().enumerate() {
-            let assessed = finder.assess(index, object);
-            denied.extend(assessed.denied);
-            self.rejected_removals.extend(assessed.rejected_removals);
-            // An edit that is named as the cause of a risk needs no entry of its own.
-            let edits = assessed.risks.iter().filter_map(|risk| risk.edit);
-            let causes: BTreeSet<_> = edits.map(|edit| (edit.kind(), &edit.entry)).collect();
-            let is_listed = |(category, change): &(Category, &'a Change<'a>)| {
-                *category != Category::Routine
-                    || change.entry.is_none()
-                    || !change.pools.is_empty()
-                    || !causes.contains(&(change.kind(), &change.entry))
-            };
-            let listed = assessed.changes.into_iter().filter(is_listed);
-            changes.extend(listed.map(|change| (object, change)));
-            risks.extend(assessed.risks);
+        for object in self.comparison.objects() {
             let subject = &**object.item.subject();
             for field in &object.details.unanalyzed {
                 // A field that is rejected or could not be checked is listed already.
@@ -253,7 +229,18 @@ impl<'a> Assessment<'a> {
                 self.add(Category::Routine, ItemContent::Object(object));
             }
         }
-        self.updates = updates::RiskyUpdates::new(&risks);
+    }
+
+    fn add_risks_and_changes(&mut self) {
+        let risks::AssessedChanges {
+            index,
+            risks,
+            mut changes,
+            mut denied,
+            rejected_removals,
+        } = risks::RiskAssessor::new(self.comparison, self.policy, self.exit).assess();
+        self.risks = index;
+        self.rejected_removals.extend(rejected_removals);
         let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_severity(risks) {
             let category = match risk.decision {
@@ -265,24 +252,12 @@ impl<'a> Assessment<'a> {
         at_risk.extend(self.add_nodes(&mut denied));
         self.summary.shoots_at_risk = at_risk.len();
         self.denied = denied.into_iter().map(DeniedKind::code).collect();
-        changes
-            .sort_by_key(|(object, (_, change))| (is_consequence(*object, change), change.kind()));
-        for (object, (category, change)) in changes {
-            let is_routine = |pool| self.updates.is_routine(change, pool);
-            if category != Category::Routine
-                || change.pools.is_empty()
-                || change.pools.iter().any(is_routine)
-            {
-                self.add(category, ItemContent::Change(object, change));
-            }
+        changes.stable_sort_by_key(|(_, object, change)| {
+            (is_consequence(*object, change), change.kind())
+        });
+        for (category, object, change) in changes {
+            self.add(category, ItemContent::Change(object, change));
         }
-    }
-
-    /// Returns, for each object, the risk of each change. A rejected change has none.
-    pub(crate) fn change_risks(&self) -> Vec<Vec<Option<Risk>>> {
-        let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
-        let objects = self.comparison.objects();
-        objects.map(|object| finder.change_risks(object)).collect()
     }
 }
 

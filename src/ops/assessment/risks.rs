@@ -1,17 +1,17 @@
 //! Collects the risks of each changed object, and applies the policy to them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::causes::{CauseFinder, CauseId, RiskEffect};
+use super::risk_index::RiskIndex;
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
-use crate::analysis::impact::harm::find_potential_risk;
 use crate::analysis::impact::{
-    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, Risk, ShootRisk,
+    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
 };
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
-
 use crate::base::model::object::ObjectKind;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 use crate::ops::diff::{ComparedObject, Comparison, OpenQuestion, OpenReason};
 
@@ -30,28 +30,39 @@ pub(crate) struct AssessedRisk<'a> {
     pub pools: Vec<AffectedPool<'a>>,
 }
 
-/// The risks and the other changes of one object.
+/// The risks and the other changes of a comparison.
 #[derive(Default)]
-pub(super) struct AssessedObject<'a> {
+pub(super) struct AssessedChanges<'a> {
+    pub index: RiskIndex<'a>,
     pub risks: Vec<AssessedRisk<'a>>,
-    pub changes: Vec<(Category, &'a Change<'a>)>,
-    pub denied: Vec<DeniedKind>,
+    /// The changes that no risk or error states.
+    pub changes: Vec<(Category, ComparedObject<'a>, &'a Change<'a>)>,
+    pub denied: BTreeSet<DeniedKind>,
     pub rejected_removals: Vec<(Place, &'a Change<'a>)>,
 }
 
-pub(super) struct RiskFinder<'a> {
+/// A risk before the policy decides on it.
+struct PendingRisk<'a> {
+    /// The position of the object that it is reported for.
+    object: usize,
+    effect: RiskEffect<'a>,
+    /// Whether `--deny-impact` matches it, or a change that leads to it.
+    is_denied: bool,
+}
+
+pub(super) struct RiskAssessor<'a> {
+    objects: Vec<ComparedObject<'a>>,
     policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
     /// The old locations of the entries whose removal the API server rejects, or may reject.
     rejected_removals: HashSet<Place>,
     /// By file and name. A rendered Shoot has no file here if its finding points to a source file.
     rejected_shoots: HashSet<(Option<FileId>, String)>,
-    without_shoots: HashSet<String>,
 }
 
-impl<'a> RiskFinder<'a> {
+impl<'a> RiskAssessor<'a> {
     pub(crate) fn new(
-        comparison: &Comparison<'_>,
+        comparison: &'a Comparison<'a>,
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
     ) -> Self {
@@ -63,6 +74,7 @@ impl<'a> RiskFinder<'a> {
         let objects = comparison.diff.objects.iter();
         let files: HashSet<FileId> = objects.map(|object| object.item.file).collect();
         Self {
+            objects: comparison.objects().collect(),
             policy,
             exit,
             rejected_removals: rejections()
@@ -76,72 +88,110 @@ impl<'a> RiskFinder<'a> {
                     (file, finding.subject.qualified())
                 })
                 .collect(),
-            without_shoots: comparison.profiles_without_shoots(),
         }
     }
 
-    pub(crate) fn change_risks(&self, object: ComparedObject<'a>) -> Vec<Option<Risk>> {
-        let kept = self.kept_versions(object);
-        let changes = object.details.changes.iter();
-        changes
-            .map(|change| change.risk.filter(|_| !is_among(change, &kept)))
-            .collect()
+    pub(super) fn assess(&self) -> AssessedChanges<'a> {
+        let mut assessed = AssessedChanges {
+            index: self.index_risks(),
+            ..AssessedChanges::default()
+        };
+        let mut pending = Vec::new();
+        for &(object, risk) in assessed.index.list() {
+            let denied = self.exit.denies_risk(risk.kind);
+            assessed.denied.extend(denied);
+            let changes = Vec::new();
+            pending.push(PendingRisk {
+                object,
+                effect: RiskEffect { risk, changes },
+                is_denied: denied.is_some(),
+            });
+        }
+        for position in 0..self.objects.len() {
+            self.assess_changes(position, &mut pending, &mut assessed);
+        }
+        let by_object = pending.into_iter().map(|risk| (risk.object, risk));
+        for (position, risks) in group_by_key(by_object) {
+            assessed.risks.extend(self.decide(position, risks));
+        }
+        drop_impossible_upgrades(&mut assessed.risks);
+        drop_named_causes(&mut assessed);
+        assessed
     }
 
-    /// `index` is the position of the object in the comparison.
-    pub(crate) fn assess(&self, index: usize, object: ComparedObject<'a>) -> AssessedObject<'a> {
-        let name = object.item.object.qualified();
-        let lacks_shoots = !object.is_shoot() && self.without_shoots.contains(&name);
-        let is_rejected = object.is_shoot()
-            && [Some(object.item.file), None]
-                .into_iter()
-                .any(|file| self.rejected_shoots.contains(&(file, name.clone())));
-        let kept = self.kept_versions(object);
-        let mut assessed = AssessedObject::default();
-        let mut effects = Vec::new();
-        for risk in &object.details.risks {
-            if !is_rejected && !risk.entries.iter().any(|entry| kept.contains(&entry)) {
-                effects.push((RiskEffect::Shoots(risk), self.exit.denies_risk(risk.kind)));
+    /// A rejected change never takes effect, so its risks are left out.
+    fn index_risks(&self) -> RiskIndex<'a> {
+        let mut index = RiskIndex::default();
+        for (position, &object) in self.objects.iter().enumerate() {
+            if self.is_rejected_shoot(object) {
+                continue;
+            }
+            let kept = self.kept_versions(object);
+            for risk in &object.details.risks {
+                // A version loses its upgrade path however a Shoot gets there.
+                let relevant = match risk.kind {
+                    RiskKind::NoUpgradePath => 1,
+                    _ => risk.entries.len(),
+                };
+                let mut entries = risk.entries.iter().take(relevant);
+                if !entries.any(|entry| kept.contains(&entry)) {
+                    index.add(position, object, risk);
+                }
             }
         }
+        index
+    }
+
+    /// Attaches the changes of an object to the risks that they lead to, and lists the others.
+    fn assess_changes(
+        &self,
+        position: usize,
+        pending: &mut [PendingRisk<'a>],
+        assessed: &mut AssessedChanges<'a>,
+    ) {
+        let object = self.objects[position];
+        let (kept, is_rejected) = (self.kept_versions(object), self.is_rejected_shoot(object));
         for change in &object.details.changes {
             let denied = self.exit.denies_change(change);
             assessed.denied.extend(denied);
-            let risk =
-                (change.risk).or_else(|| find_potential_risk(change).filter(|_| lacks_shoots));
-            let category = match risk {
+            // An error describes the changes that are rejected.
+            if is_among(change, &kept) {
+                let removal = change.old.filter(|_| is_removal(change));
+                assessed.rejected_removals.extend(removal.zip(Some(change)));
+                continue;
+            }
+            if is_rejected
+                && (change.kind() == ImpactKind::Maintenance
+                    || change.rejection_scope() == Some(RejectionScope::Change))
+            {
+                continue;
+            }
+            let risks = assessed.index.find_for_change(position, object, change);
+            for &risk in &risks {
+                pending[risk].effect.changes.push(change);
+                pending[risk].is_denied |= denied.is_some();
+            }
+            let is_routine = |pool| assessed.index.is_routine(object, change, pool);
+            let is_stated = match change.pools.as_slice() {
+                [] => !risks.is_empty(),
+                pools => !pools.iter().any(is_routine),
+            };
+            let category = match denied {
                 _ if object.is_removed_in_use() => Category::Error,
-                // A rejected change never takes effect, and its error describes it.
-                _ if is_among(change, &kept) => {
-                    if is_removal(change) {
-                        assessed
-                            .rejected_removals
-                            .extend(change.old.zip(Some(change)));
-                    }
-                    continue;
-                }
-                None if is_rejected
-                    && (change.kind() == ImpactKind::Maintenance
-                        || change.rejection_scope() == Some(RejectionScope::Change)) =>
-                {
-                    continue;
-                }
-                Some(risk) if !change.is_superseded => {
-                    let denied = denied.or_else(|| self.exit.denies_risk(risk.kind));
-                    effects.push((RiskEffect::Change(change, risk), denied));
-                    continue;
-                }
-                Some(_) if denied.is_none() => continue,
-                _ if denied.is_some() => Category::Denied,
+                Some(_) if risks.is_empty() || !is_stated => Category::Denied,
+                _ if is_stated => continue,
                 _ => Category::Routine,
             };
-            assessed.changes.push((category, change));
+            assessed.changes.push((category, object, change));
         }
-        let denied = effects.iter().filter_map(|(_, denied)| *denied);
-        assessed.denied.extend(denied);
-        assessed.risks = self.group(index, object, effects);
-        drop_impossible_upgrades(&mut assessed.risks);
-        assessed
+    }
+
+    fn is_rejected_shoot(&self, object: ComparedObject<'a>) -> bool {
+        let is_rejected = |file| {
+            let name = object.item.object.qualified();
+            self.rejected_shoots.contains(&(file, name))
+        };
+        object.is_shoot() && (is_rejected(Some(object.item.file)) || is_rejected(None))
     }
 
     /// Returns the versions that stay in the profile, because their removal is rejected.
@@ -157,25 +207,22 @@ impl<'a> RiskFinder<'a> {
         changes.filter_map(|change| change.entry.as_ref()).collect()
     }
 
-    /// Merges the effects that have the same cause, kind and decision.
-    fn group(
-        &self,
-        index: usize,
-        object: ComparedObject<'a>,
-        effects: Vec<(RiskEffect<'a>, Option<DeniedKind>)>,
-    ) -> Vec<AssessedRisk<'a>> {
-        if effects.is_empty() {
-            return Vec::new();
-        }
-        let mut causes = CauseFinder::new(index, object);
-        let keyed = effects.into_iter().map(|(effect, denied)| {
-            let risk = effect.risk();
-            let decision = match denied {
-                _ if self.exit.rejects(risk.kind) => RiskDecision::Unaccepted,
-                Some(_) => RiskDecision::Denied,
-                None => self.policy.decide(risk, effect.pools()),
+    /// Applies the policy to the risks of an object, and merges those that have the same cause, kind
+    /// and decision.
+    fn decide(&self, position: usize, risks: Vec<PendingRisk<'a>>) -> Vec<AssessedRisk<'a>> {
+        let object = self.objects[position];
+        let mut causes = CauseFinder::new(position, object);
+        let keyed = risks.into_iter().map(|pending| {
+            let risk = pending.effect.risk;
+            let decision = if self.exit.rejects(risk.kind) {
+                RiskDecision::Unaccepted
+            } else if pending.is_denied {
+                RiskDecision::Denied
+            } else {
+                self.policy.decide(risk.risk(), &risk.pools)
             };
-            ((causes.find(effect), risk.kind, decision), effect)
+            let key = (causes.find(&pending.effect), risk.kind, decision);
+            (key, pending.effect)
         });
         let groups = group_by_key(keyed).into_iter();
         groups
@@ -185,7 +232,7 @@ impl<'a> RiskFinder<'a> {
                 decision,
                 cause,
                 edit: cause.edit(object),
-                pools: unite_pools(effects.iter().map(|effect| effect.pools())),
+                pools: unite_pools(effects.iter().map(|effect| effect.risk.pools.as_slice())),
                 effects,
             })
             .collect()
@@ -200,10 +247,9 @@ pub(super) fn find_orphan_questions<'a>(
     exit: ExitPolicy<'_>,
 ) -> Vec<&'a OpenQuestion> {
     let is_unaccepted = |risk: &ShootRisk<'_>| {
-        let (kind, date) = (risk.kind, risk.date);
-        exit.rejects(kind)
-            || exit.denies_risk(kind).is_some()
-            || policy.decide(Risk { kind, date }, &risk.pools) == RiskDecision::Unaccepted
+        exit.rejects(risk.kind)
+            || exit.denies_risk(risk.kind).is_some()
+            || policy.decide(risk.risk(), &risk.pools) == RiskDecision::Unaccepted
     };
     (comparison.details.iter())
         .filter_map(|details| details.orphan_risks.as_ref())
@@ -212,22 +258,65 @@ pub(super) fn find_orphan_questions<'a>(
         .collect()
 }
 
-/// Drops an upgrade with enough notice if the same edit makes it fail for all of its Shoots.
+/// Leaves a Shoot out of an upgrade with enough notice if that upgrade fails: because of the same
+/// edit, or because the version has no upgrade path.
 fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
-    let mut failing: BTreeMap<CauseId, HashSet<Place>> = BTreeMap::new();
+    let (mut by_cause, mut by_version) = (BTreeSet::new(), BTreeSet::new());
     for risk in &*risks {
         if matches!(
             risk.kind,
             RiskKind::NoUpgradePath | RiskKind::MaintenanceFails
         ) {
-            let shoots = risk.pools.iter().map(|pool| pool.at);
-            failing.entry(risk.cause).or_default().extend(shoots);
+            by_cause.extend(list_shoots(&risk.pools).map(|shoot| (risk.cause, shoot)));
+        }
+        if risk.kind == RiskKind::NoUpgradePath {
+            for effect in risk.effects.iter().map(|effect| effect.risk) {
+                let version = effect.entries.first();
+                by_version.extend(
+                    effect
+                        .pools
+                        .iter()
+                        .map(|pool| (version, pool.at, pool.pool)),
+                );
+            }
         }
     }
-    risks.retain(|risk| {
-        let fails =
-            |shoots: &HashSet<Place>| risk.pools.iter().all(|pool| shoots.contains(&pool.at));
-        risk.decision != RiskDecision::HasNotice || !failing.get(&risk.cause).is_some_and(fails)
+    risks.retain_mut(|risk| {
+        if risk.decision != RiskDecision::HasNotice {
+            return true;
+        }
+        let (cause, mut pools) = (risk.cause, Vec::new());
+        risk.effects.retain(|effect| {
+            let (version, count) = (effect.risk.entries.first(), pools.len());
+            pools.extend(effect.risk.pools.iter().copied().filter(|pool| {
+                !by_cause.contains(&(cause, Some(pool.at)))
+                    && !by_version.contains(&(version, pool.at, pool.pool))
+            }));
+            pools.len() > count
+                || effect.risk.pools.is_empty() && !by_cause.contains(&(cause, None))
+        });
+        risk.pools = unite_pools(std::iter::once(pools.as_slice()));
+        !risk.effects.is_empty()
+    });
+}
+
+/// The Shoots of `pools`, or `None` for those that are not in the input.
+fn list_shoots(pools: &[AffectedPool<'_>]) -> impl Iterator<Item = Option<Place>> {
+    let known = pools.iter().map(|pool| Some(pool.at));
+    known.chain(pools.is_empty().then_some(None))
+}
+
+/// An edit of a profile that is named as the cause of a risk needs no entry of its own.
+fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
+    let causes = assessed.risks.iter().filter_map(|risk| {
+        let edit = risk.edit.filter(|edit| edit.entry.is_some())?;
+        Some((risk.object.item.name_at(), edit.kind(), &edit.entry))
+    });
+    let causes: BTreeSet<_> = causes.collect();
+    assessed.changes.retain(|(category, object, change)| {
+        *category != Category::Routine
+            || object.is_shoot()
+            || !causes.contains(&(object.item.name_at(), change.kind(), &change.entry))
     });
 }
 
@@ -244,7 +333,7 @@ pub(crate) fn unite_pools<'p, 'a: 'p>(
     lists: impl Iterator<Item = &'p [AffectedPool<'a>]>,
 ) -> Vec<AffectedPool<'a>> {
     let mut pools: Vec<_> = lists.flatten().copied().collect();
-    pools.sort_by(AffectedPool::compare_by_name);
+    pools.stable_sort_by(AffectedPool::compare_by_name);
     pools.dedup_by_key(|pool| (pool.at, pool.pool));
     pools
 }
@@ -256,6 +345,6 @@ pub(super) fn order_by_severity(mut risks: Vec<AssessedRisk<'_>>) -> Vec<Assesse
         let kind = worst.entry(risk.cause).or_insert(risk.kind);
         *kind = risk.kind.min(*kind);
     }
-    risks.sort_by_key(|risk| (worst.get(&risk.cause).copied(), risk.cause, risk.kind));
+    risks.stable_sort_by_key(|risk| (worst.get(&risk.cause).copied(), risk.cause, risk.kind));
     risks
 }

@@ -10,7 +10,7 @@ use crate::base::source::Place;
 use crate::check::rules::change::{
     apply_order, implicit_update, rejected_on_reapply, version_drift,
 };
-use crate::ops::diff::{ChangeState, Diff, NodeTotals, OpenReason};
+use crate::ops::diff::{ChangeState, ChangedObject, Diff, NodeTotals, OpenReason};
 
 /// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,6 +46,8 @@ pub(crate) struct Summary {
     is_unusable: bool,
     /// Whether a file could not be read at all.
     pub has_unread_input: bool,
+    /// Whether an error comes from applying the change, as opposed to linting it.
+    pub is_rejected_by_server: bool,
     /// Whether blocked updates count as a rejection.
     rejects_blocked: bool,
     /// The Shoots with a risk that is not accepted.
@@ -81,6 +83,8 @@ impl Summary {
                     ..
                 }
             ),
+            is_rejected_by_server: !diff.refused.is_empty()
+                || objects().any(ChangedObject::is_removed_in_use),
             rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
             side_effect: diff.notes.iter().filter_map(find_side_effect).min(),
             needs_order: (diff.notes.iter()).any(|note| note.rule == apply_order::RULE.name),
@@ -124,6 +128,7 @@ impl Summary {
         }
         self.is_unusable |= other.is_unusable;
         self.has_unread_input |= other.has_unread_input;
+        self.is_rejected_by_server |= other.is_rejected_by_server;
         self.rejects_blocked |= other.rejects_blocked;
         self.shoots_at_risk += other.shoots_at_risk;
         self.blocked_shoots += other.blocked_shoots;

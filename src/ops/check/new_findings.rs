@@ -131,15 +131,16 @@ impl LintComparison {
             {
                 covered.insert((object.item.file, object.item.object.qualified()));
             }
-            let changes = (object.details.changes.iter())
-                .filter(|change| change.risk.is_some_and(|risk| risk.date.is_none()))
-                .flat_map(|change| &change.pools);
-            let risks = (object.details.risks.iter())
+            if object.is_removed_in_use() {
+                let shoots = object.lost.shoots.iter();
+                covered.extend(shoots.map(|shoot| (shoot.file, shoot.object.qualified())));
+            }
+            let risks = object.details.risks.iter();
+            let pools = risks
                 .filter(|risk| risk.date.is_none())
                 .flat_map(|risk| &risk.pools);
             covered.extend(
-                (changes.chain(risks))
-                    .map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
+                pools.map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
             );
         }
         let is_covered = |finding: &Finding| {

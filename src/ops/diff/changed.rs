@@ -1,6 +1,6 @@
 //! The result of comparing one object.
 
-use crate::analysis::impact::{AffectedPool, Impact, ImpactEntryKind, ImpactKind, RejectionScope};
+use crate::analysis::impact::{Change, Impact, ImpactEntryKind, ImpactKind};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
@@ -67,27 +67,9 @@ impl<'a> DanglingReferences<'a> {
 }
 
 impl ChangedObject<'_> {
-    /// The worker pools and Shoots for which every later update is rejected. The flag is set if
-    /// updates end in an internal error instead, because the machine type is missing.
-    pub fn broken(&self) -> impl Iterator<Item = (&AffectedPool<'_>, bool)> {
-        let blocks_updates = |impact: &&Impact<'_>| match impact.rejection_scope() {
-            Some(RejectionScope::EveryUpdate) => true,
-            // If only the maintenance target lacks a provider image, updates still work today.
-            Some(RejectionScope::Webhook) => impact.kind() != ImpactKind::Maintenance,
-            Some(RejectionScope::NewPools | RejectionScope::Change) | None => false,
-        };
-        self.impacts
-            .iter()
-            .filter(blocks_updates)
-            .flat_map(|impact| {
-                let fails = impact.fails_updates();
-                impact.pools.iter().map(move |pool| (pool, fails))
-            })
-    }
-
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
-    pub(super) fn may_affect_users(&self) -> bool {
-        let may_affect = |impact: &Impact<'_>| match impact.kind() {
+    pub(super) fn may_affect_users(&self, changes: &[Change<'_>]) -> bool {
+        let may_affect = |change: &Change<'_>| match change.kind() {
             ImpactKind::Impossible
             | ImpactKind::NoArtifact
             | ImpactKind::Incompatible
@@ -96,11 +78,11 @@ impl ChangedObject<'_> {
             | ImpactKind::Format
             | ImpactKind::Vocabulary => true,
             // A NamespacedCloudProfile may define an image of this name.
-            ImpactKind::Added => impact.list() == Some(ImpactEntryKind::MachineImage),
+            ImpactKind::Added => change.list() == Some(ImpactEntryKind::MachineImage),
             _ => false,
         };
         self.item.object.kind != ObjectKind::Shoot
-            && (self.state == ChangeState::Removed || self.impacts.iter().any(may_affect))
+            && (self.state == ChangeState::Removed || changes.iter().any(may_affect))
     }
 
     /// Whether the profile is removed while it is still referenced.

@@ -1,16 +1,14 @@
 //! Everything that a comparison finds. [`Diff`] is the part that the library exposes.
 
-use std::collections::HashSet;
 use std::ops::Deref;
 
-use crate::analysis::impact::harm::classify_changes;
 use crate::analysis::impact::{Change, ShootRisk};
 use crate::analysis::landscape::coverage::Coverage;
 use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::unanalyzed::UnanalyzedField;
-use crate::ops::diff::{ChangedObject, Diff, NO_SHOOTS, NodePlan, OpenQuestion};
+use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 
 /// The result of comparing two revisions.
 #[derive(Debug)]
@@ -26,7 +24,7 @@ pub(crate) struct Comparison<'a> {
 /// What a [`ChangedObject`] holds only as text, or not at all.
 #[derive(Debug, Default)]
 pub(crate) struct ObjectDetails<'a> {
-    /// One entry for each of the object's impacts.
+    /// The object's released impacts are derived from these.
     pub changes: Vec<Change<'a>>,
     /// The harm that the change of this object does to Shoots.
     pub risks: Vec<ShootRisk<'a>>,
@@ -51,55 +49,16 @@ impl<'a> Comparison<'a> {
         objects.map(|(object, details)| ComparedObject { object, details })
     }
 
-    /// The qualified names of the changed profiles whose Shoots are not in the input.
-    pub(crate) fn profiles_without_shoots(&self) -> HashSet<String> {
-        let notes = self.diff.notes.iter().filter(|note| note.rule == NO_SHOOTS);
-        notes.map(|note| note.subject.qualified()).collect()
-    }
-
-    /// Rebuilds a comparison from the part that a caller of the library passes in.
-    pub(crate) fn from_released(diff: Diff<'a>) -> Self {
-        let details = diff.objects.iter().map(ObjectDetails::from_released);
-        Self {
-            details: details.collect(),
-            coverage: None,
-            nodes: NodePlan::default(),
-            diff,
-        }
-    }
-
     /// Moves the locations in rendered text to their Helm or Kustomize sources.
     pub(super) fn trace_details(&mut self, sources: &Sources) {
         let mut map = SourceMap::new(sources);
         let mut trace = |place: &mut Place| *place = map.trace(*place).unwrap_or(*place);
-        for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
-            for (impact, change) in object.impacts.iter().zip(&mut details.changes) {
-                (change.old, change.new) = (impact.old, impact.new);
-            }
+        for details in &mut self.details {
+            let changes = details.changes.iter_mut();
+            let changes = changes.flat_map(|change| change.old.iter_mut().chain(&mut change.new));
             let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
             let fields = details.unanalyzed.iter_mut().map(|field| &mut field.place);
-            risks.chain(fields).for_each(&mut trace);
-        }
-    }
-}
-
-impl<'a> ObjectDetails<'a> {
-    /// Rebuilds the details of an object that a caller of the library passes in.
-    pub(crate) fn from_released(object: &ChangedObject<'a>) -> Self {
-        let mut changes: Vec<_> = object.impacts.iter().cloned().map(Change::from).collect();
-        classify_changes(&mut changes, object.item.object.kind == ObjectKind::Shoot);
-        let unanalyzed = object.not_judged.iter().map(|path| UnanalyzedField {
-            section: path.clone(),
-            path: path.clone(),
-            place: object.item.name_at(),
-            values: [None, None],
-        });
-        Self {
-            changes,
-            risks: Vec::new(),
-            orphan_risks: None,
-            unanalyzed: unanalyzed.collect(),
-            affects_nodes: false,
+            changes.chain(risks).chain(fields).for_each(&mut trace);
         }
     }
 }

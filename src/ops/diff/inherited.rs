@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::{ChangeMerger, Impact, ImpactKind};
+use crate::analysis::impact::{Change, ChangeMerger, ImpactKind, merge_risks};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
@@ -24,7 +24,8 @@ pub(super) fn merge_into_parents<'m, 'p>(
             families.entry(parent).or_default().push(index);
         }
     }
-    for (id, children) in families {
+    for (id, mut children) in families {
+        children.stable_sort_by(|a, b| compare_names(objects[*a].0.item, objects[*b].0.item));
         let is_parent = |(object, _): &(ChangedObject<'_>, _)| {
             object.state == ChangeState::Changed && object.item.object_id() == id
         };
@@ -41,7 +42,9 @@ pub(super) fn merge_into_parents<'m, 'p>(
             let risks = std::mem::take(&mut details.risks);
             objects[parent].1.risks.extend(risks);
         }
-        objects[parent].1.changes = merger.finish();
+        let details = &mut objects[parent].1;
+        details.changes = merger.finish();
+        details.risks = merge_risks(std::mem::take(&mut details.risks));
     }
     objects.retain(|(object, details)| {
         object.state != ChangeState::Same
@@ -79,9 +82,9 @@ impl ChildEntries<'_> {
     }
 
     /// Whether an impact involves one of these entries.
-    fn is_involved_in(&self, impact: &Impact<'_>) -> bool {
+    fn is_involved_in(&self, change: &Change<'_>) -> bool {
         // No wildcard, so that a new kind has to be classified here.
-        let is_about_combinations = match impact.kind() {
+        let is_about_combinations = match change.kind() {
             ImpactKind::Incompatible
             | ImpactKind::Compatible
             | ImpactKind::NoArtifact
@@ -104,7 +107,7 @@ impl ChildEntries<'_> {
             _ => self.versions.contains(&(image, version)),
         };
         is_about_combinations
-            && (impact.machine_types.iter().any(has_type) || impact.images.iter().any(has_image))
+            && (change.machine_types.iter().any(has_type) || change.images.iter().any(has_image))
     }
 }
 

@@ -3,26 +3,27 @@
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
-use crate::analysis::impact::Change;
-use crate::analysis::impact::harm::find_potential_risk;
+use crate::analysis::impact::{find_potential_risk, merge_risks};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::ops::diff::ChangedObject;
+use crate::ops::diff::{ChangedObject, ObjectDetails};
 
 /// The code of the note.
 pub(crate) const NO_SHOOTS: &str = "input/no-shoots";
 
-/// Returns a note if the change would harm the Shoots of a profile, but `revision` has none.
-pub(super) fn build_note(
+/// If `revision` has no Shoots of a profile, adds the risks that any Shoot would have, and returns
+/// a note about them.
+pub(super) fn add_potential_risks(
     object: &ChangedObject<'_>,
-    changes: &[Change<'_>],
+    details: &mut ObjectDetails<'_>,
     revision: &Snapshot<'_>,
 ) -> Option<Finding> {
-    let is_unassessed = object.profiles.is_some()
-        && changes
-            .iter()
-            .any(|change| find_potential_risk(change).is_some())
-        && !revision.has_shoots(object.item);
-    is_unassessed.then(|| Finding {
+    object.profiles?;
+    let risks = merge_risks(details.changes.iter().filter_map(find_potential_risk));
+    if risks.is_empty() || revision.has_shoots(object.item) {
+        return None;
+    }
+    details.risks.extend(risks);
+    Some(Finding {
         subject: Arc::clone(object.item.subject()),
         help: Some("pass the Shoots with --with".to_owned()),
         ..Finding::without_rule(

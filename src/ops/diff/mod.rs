@@ -20,7 +20,6 @@ mod stored_shoots;
 mod unanalyzed;
 mod unreadable;
 mod unreadable_values;
-mod verdict;
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -42,7 +41,6 @@ pub(crate) use nodes::{
 };
 pub use question::{OpenQuestion, OpenReason};
 pub(crate) use unanalyzed::UnanalyzedField;
-pub use verdict::ChangeVerdict;
 
 use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
@@ -85,6 +83,18 @@ pub struct Diff<'a> {
     pub open: Vec<OpenQuestion>,
     /// Warnings and advice, such as the apply order.
     pub notes: Vec<Finding>,
+}
+
+/// The overall result of a change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeVerdict {
+    /// The API server would accept every object, possibly only in a particular order.
+    Accepted,
+    /// An object would be rejected, a profile in use is deleted, or later Shoot updates are
+    /// blocked.
+    Refused,
+    /// Nothing is known to be rejected, but the input is insufficient to be sure.
+    NotKnown,
 }
 
 /// Compares two revisions. The result borrows intermediate data, so it is passed to `consume`.
@@ -217,12 +227,15 @@ pub(crate) fn compare_revisions<T>(
     let [_, after] = &compared.snapshots;
     let nodes = NodePlan::new(&pairs, &compared, &exports, &rejected);
     nodes.mark_explained(&mut objects, &mut details, after);
-    for (object, details) in objects.iter().zip(&details) {
-        notes.extend(missing_shoots::build_note(object, &details.changes, after));
+    for (object, details) in objects.iter().zip(&mut details) {
+        notes.extend(missing_shoots::add_potential_risks(object, details, after));
     }
     // An unchanged unreadable document matters only if it may use something that changes.
     let needs_users = open_questions::any_removes_entries(&pairs)
-        || objects.iter().any(ChangedObject::may_affect_users);
+        || objects
+            .iter()
+            .zip(&details)
+            .any(|(object, details)| object.may_affect_users(&details.changes));
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         let may_use = with_users.get(&document);
@@ -239,7 +252,7 @@ pub(crate) fn compare_revisions<T>(
         open,
         notes,
     }
-    .with_rendering(sources, needs_users);
+    .with_rendering(&details, sources, needs_users);
     let items = new_side.items.iter().chain(&shared.items);
     let known_shoots = items.filter(|item| item.object.kind == ObjectKind::Shoot);
     let mut comparison = Comparison {
@@ -249,6 +262,7 @@ pub(crate) fn compare_revisions<T>(
         nodes,
     };
     comparison.trace_details(sources);
+    comparison.derive_impacts();
     consume(&comparison)
 }
 

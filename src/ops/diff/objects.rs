@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::Snapshot;
-use crate::analysis::impact::harm::classify_changes;
+use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::impact::{
-    self, AffectedPool, Change, Impact, ProfileRevision, ReferencingShoot, ShootRisk,
+    self, AffectedPool, Change, ProfileRevision, ReferencingShoot, ShootRisk,
 };
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -162,6 +162,8 @@ pub(super) struct ObjectComparison<'a> {
     has_namesake: bool,
     /// The old and the new effective profile.
     profiles: Option<(EffectiveProfile<'a>, EffectiveProfile<'a>)>,
+    /// What differs between `profiles`.
+    edits: ProfileEdits<'a>,
     /// Whether the new profile omits flavors that its capability definitions require.
     lacks_flavors: bool,
 }
@@ -214,7 +216,8 @@ impl<'a> ComparedRevisions<'a> {
                 None => user,
             })
         };
-        let prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
+        let mut edits = ProfileEditsCache::default();
+        let mut prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
             let item = pair.item()?;
             let shoots = uses_by_id
                 .get(&item.object_id())
@@ -252,6 +255,10 @@ impl<'a> ComparedRevisions<'a> {
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
                 has_namesake: same_name.contains(&item.key()),
+                edits: profiles
+                    .as_ref()
+                    .map(|(before, after)| edits.compare(before, after))
+                    .unwrap_or_default(),
                 profiles,
                 lacks_flavors,
             })
@@ -320,27 +327,10 @@ impl<'a> ComparedRevisions<'a> {
             Some(resolved.parent.item.object_id())
         });
         for (object, details) in &mut objects {
-            let is_shoot = object.item.object.kind == ObjectKind::Shoot;
-            classify_changes(&mut details.changes, is_shoot);
-            object.impacts = details.changes.iter().map(Change::to_impact).collect();
             let sections = details.unanalyzed.iter().map(|field| &field.section);
             let sections: BTreeSet<_> = sections.collect();
             object.not_judged = sections.into_iter().cloned().collect();
         }
-        // The changes of a NamespacedCloudProfile may describe risks that moved to its parent.
-        let (mut changes, mut risks) = (Vec::new(), Vec::new());
-        for (object, details) in &mut objects {
-            if object.item.object.kind == ObjectKind::Shoot {
-                impact::confirm_changes(
-                    details.changes.iter_mut().collect(),
-                    vec![&mut details.risks],
-                );
-            } else {
-                changes.extend(&mut details.changes);
-                risks.push(&mut details.risks);
-            }
-        }
-        impact::confirm_changes(changes, risks);
         objects.into_iter().unzip()
     }
 }
@@ -373,7 +363,8 @@ fn compare_object<'m>(
             ProfileRevision::new(before, matcher_before, now),
             ProfileRevision::new(after, matcher_after, now),
         );
-        (details.changes, details.risks) = impact::profile_changes(&old, &new, &job.users, now);
+        (details.changes, details.risks) =
+            impact::profile_changes(&old, &new, &job.edits, &job.users, now);
         details.orphan_risks = find_orphan_risks(job, [&old, &new], now);
         details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
     }
@@ -388,8 +379,8 @@ fn compare_object<'m>(
     }
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
         let pools = (job.referrers.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
-        let impact = Impact::removed(job.item.name_at(), pools.collect());
-        details.changes.push(Change::from(impact));
+        let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
+        details.changes.push(removal);
     }
     let is_renamed = job.pair.state == ChangeState::Renamed;
     let object = ChangedObject {
@@ -416,7 +407,7 @@ fn find_orphan_risks<'m>(
     if job.orphans.is_empty() {
         return None;
     }
-    let (_, risks) = impact::profile_changes(old, new, &job.orphans, now);
+    let (_, risks) = impact::profile_changes(old, new, &job.edits, &job.orphans, now);
     let pools = risks.iter().flat_map(|risk| &risk.pools);
     let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
     let shoots: Vec<_> = (job.orphans.iter().map(|shoot| shoot.new))

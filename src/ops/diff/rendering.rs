@@ -7,7 +7,7 @@ use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{GapEffect, Place, Sources, Span};
-use crate::ops::diff::Diff;
+use crate::ops::diff::{Diff, ObjectDetails};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
 const MAX_LISTED_GAPS: usize = 3;
@@ -29,15 +29,21 @@ fn summarize_gaps(mut notes: Vec<Finding>, sources: &Sources) -> Vec<Finding> {
 impl Diff<'_> {
     /// Reports the files that were not rendered or read, and traces rendered locations to their
     /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
-    pub(super) fn with_rendering(mut self, sources: &Sources, affects_users: bool) -> Self {
-        let mut impacts = self
+    pub(super) fn with_rendering(
+        mut self,
+        details: &[ObjectDetails<'_>],
+        sources: &Sources,
+        affects_users: bool,
+    ) -> Self {
+        let mut changes = self
             .objects
             .iter()
-            .filter(|object| object.profiles.is_some())
-            .flat_map(|object| &object.impacts);
-        let may_harm_users = impacts.any(|impact| {
+            .zip(details)
+            .filter(|(object, _)| object.profiles.is_some())
+            .flat_map(|(_, details)| &details.changes);
+        let may_harm_users = changes.any(|change| {
             matches!(
-                impact.kind(),
+                change.kind(),
                 ImpactKind::Flavor
                     | ImpactKind::Artifact
                     | ImpactKind::Classification
@@ -106,11 +112,6 @@ impl Diff<'_> {
         let unknown = self.unchecked.iter_mut().chain(&mut self.unreadable);
         for finding in rejections.chain(unknown).chain(&mut self.notes) {
             map.relocate(finding);
-        }
-        for impact in (self.objects.iter_mut()).flat_map(|object| &mut object.impacts) {
-            for place in impact.new.iter_mut().chain(&mut impact.old) {
-                *place = map.trace(*place).unwrap_or(*place);
-            }
         }
         self
     }

@@ -37,7 +37,6 @@ impl<'m> ReferencedProfiles<'m> {
 pub(super) struct ShootComparer<'s, 'm> {
     sides: &'s [ReferencedProfiles<'m>; 2],
     forecasters: [BTreeMap<usize, Forecaster<'s, 'm>>; 2],
-    now: Time,
 }
 
 impl<'s, 'm> ShootComparer<'s, 'm> {
@@ -48,11 +47,7 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
                 .map(|(index, profile)| (*index, profile.forecaster(now)))
                 .collect()
         });
-        Self {
-            sides,
-            forecasters,
-            now,
-        }
+        Self { sides, forecasters }
     }
 
     pub(crate) fn compare(
@@ -64,13 +59,14 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
             item: items[side],
             profile: indexes[side].and_then(|index| self.sides[side].revisions.get(&index)),
         });
-        let forecasters = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
-        let risks = match ([old.profile, new.profile], forecasters) {
-            ([Some(old), Some(new)], [Some(before), Some(after)]) => {
-                impact::find_shoot_risks(items, [old, new], [before, after])
+        let [before, after] = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
+        let forecasters = before.zip(after).map(<[_; 2]>::from);
+        let risks = match (old.profile, new.profile, forecasters) {
+            (Some(old), Some(new), Some(forecasters)) => {
+                impact::find_shoot_risks(items, [old, new], forecasters)
             }
             _ => Vec::new(),
         };
-        (impact::shoot_changes(old, new, self.now), risks)
+        (impact::shoot_changes(old, new, forecasters), risks)
     }
 }

@@ -12,7 +12,7 @@ impl<'a> Retirement<'a> {
         let objects = self.diff.into_iter().flat_map(|diff| &diff.objects);
         objects
             .flat_map(|object| &object.impacts)
-            .filter(|impact| self.is_new_failure(&Change::from((*impact).clone())))
+            .filter(|impact| self.is_new_failure(impact))
     }
 
     /// Whether an impact is about the retired entry.
@@ -21,13 +21,14 @@ impl<'a> Retirement<'a> {
         entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.entry.image, self.entry.name))
     }
 
-    fn is_new_failure(&self, change: &Change<'_>) -> bool {
+    fn is_new_failure(&self, impact: &Impact<'_>) -> bool {
+        let change = Change::from(impact.clone());
         let fails = match change.kind() {
             ImpactKind::Stuck => change.before.is_none() && change.after.is_some(),
             ImpactKind::Maintenance => change.fails(),
             _ => false,
         };
-        fails && !self.is_own_impact(change) && (!change.pools.is_empty() || !self.knows_shoots)
+        fails && !self.is_own_impact(impact) && (!change.pools.is_empty() || !self.knows_shoots)
     }
 }
 

@@ -836,7 +836,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
         (
             "type",
             old.replacen("  type: aws\n", "  type: gcp\n", 1),
-            Some("setting type: aws → gcp (new/dev/aws.yaml:6:9)"),
+            Some("the profile has a different provider type (new/dev/aws.yaml:6:9)"),
         ),
         (
             "usable",

@@ -934,7 +934,7 @@ fn keeps_a_required_upgrade_target() {
     for output in [
         "removing it would make maintenance fail for `garden-x/new`.",
         "1. First add a version to upgrade to (`cpcap add`). Then: remove version `1592.8.0`",
-        "no upgrade path for image version gardenlinux 1592.3.0",
+        "no upgrade path for gardenlinux 1592.3.0",
         "default image for machine types `m4.large`, `m5.large`, `m6g.large`",
         "maintenance no longer updates Shoots from image version gardenlinux 1592.3.0 to 1592.8.0",
     ] {

@@ -8,7 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use image_selection::select_pool_image;
 use readable::ReadableShootParts;
+use windows::ShootWindows;
 
+use crate::analysis::forecast::{Component, ForecastSubject, Forecaster};
 use crate::analysis::impact::users::AffectedPool;
 use crate::analysis::impact::{
     ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry,
@@ -17,7 +19,6 @@ use crate::analysis::impact::{
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{
@@ -49,11 +50,12 @@ impl<'s, 'a> ShootRevision<'s, 'a> {
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
-/// keep their machine type and image are reported with the profile instead.
+/// keep their machine type and image are reported with the profile instead. `forecasters` is
+/// `None` unless both profiles are known.
 pub(crate) fn shoot_changes<'a>(
     old: ShootRevision<'_, 'a>,
     new: ShootRevision<'_, 'a>,
-    now: Time,
+    forecasters: Option<[&Forecaster<'_, 'a>; 2]>,
 ) -> Vec<Change<'a>> {
     let (Some(previous), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
@@ -71,6 +73,8 @@ pub(crate) fn shoot_changes<'a>(
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| Some(*after.workers.get(fault.worker?)?.name))
         .collect();
+    let subjects = [(old.item, &before), (new.item, after)]
+        .map(|(item, shoot)| ForecastSubject { item, shoot });
     let mut comparison = ShootComparison {
         revisions: [old, new],
         manifests: [&previous, &written],
@@ -81,7 +85,7 @@ pub(crate) fn shoot_changes<'a>(
             ..AffectedPool::whole(new.item)
         },
         switches_profile: format_reference(&before) != format_reference(after),
-        now,
+        windows: forecasters.map(|forecasters| ShootWindows::new(forecasters, subjects)),
         changes: Vec::new(),
     };
     let readable = ReadableShootParts::new([(old, &previous), (new, &written)]);
@@ -91,7 +95,7 @@ pub(crate) fn shoot_changes<'a>(
         comparison.compare_node_count();
     }
     if readable.kubernetes {
-        comparison.compare_kubernetes_window();
+        comparison.compare_window([Component::ControlPlane; 2], [None, None]);
     }
     comparison.compare_pools(&readable, &rejected);
     comparison.changes
@@ -167,7 +171,7 @@ struct ShootComparison<'s, 'a> {
     /// The Shoot or pool that is being compared.
     user: AffectedPool<'a>,
     switches_profile: bool,
-    now: Time,
+    windows: Option<ShootWindows<'s, 'a>>,
     changes: Vec<Change<'a>>,
 }
 
@@ -294,7 +298,7 @@ impl<'a> ShootComparison<'_, 'a> {
                 self.compare_selection(workers, places, is_rejected);
                 // A rejected pool is never maintained.
                 if !is_rejected {
-                    self.compare_image_window(indexes, places);
+                    self.compare_window(indexes.map(Component::Image), places);
                 }
             }
         }

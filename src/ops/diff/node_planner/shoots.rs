@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
@@ -15,7 +16,7 @@ use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_version
 use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::nodes::{
     ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_pools, create_pools,
-    delete_pools, plan_requested_maintenance, requests_maintenance,
+    delete_pools, list_maintenance_effects, requests_maintenance,
 };
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
@@ -324,12 +325,16 @@ fn updated_states<'m>(
     if new.profile.is_none() {
         after.keep_omitted_images(&before);
     }
-    if let ProfileAvailability::Offer(catalog) = profiles[1]
+    if let (ProfileAvailability::Offer(catalog), Some(profile)) = (profiles[1], new.profile)
         && requests_maintenance(&after)
     {
-        let cluster = Cluster::new(&default_shoot(&sent, profiles[1]).shoot);
+        let (item, shoot) = (new.content, &default_shoot(&sent, profiles[1]).shoot);
         let (maintenance, now) = (Maintenance::new(catalog.matcher), revisions.settings.now);
-        after.maintained_pools = plan_requested_maintenance(&cluster, &maintenance, now);
+        let forecaster = Forecaster::new(profile, &maintenance, catalog, (now, now));
+        if let Some(window) = forecaster.forecast_next_window(ForecastSubject { item, shoot }) {
+            after.maintained_pools =
+                list_maintenance_effects(&Cluster::new(shoot), &window.resulting_cluster());
+        }
     }
     [before, after]
 }

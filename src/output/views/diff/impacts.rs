@@ -7,12 +7,11 @@ use super::messages::{
 use super::siblings::CombinedChange;
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    Lifecycle, MissingUpgradePath, RejectionScope, Risk,
+    Lifecycle, MissingUpgradePath, RejectionScope,
 };
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
-use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::ops::diff::{ChangeState, ComparedObject};
@@ -23,8 +22,6 @@ pub(super) struct ChangeDescription<'a> {
     change: &'a Change<'a>,
     /// The number of entries that the change stands for.
     entries: usize,
-    /// The risk as which the change is reported.
-    risk: Option<Risk>,
     /// Print lists of names in full.
     expand: bool,
 }
@@ -33,14 +30,12 @@ impl<'a> ChangeDescription<'a> {
     pub(crate) fn new(
         object: ComparedObject<'a>,
         combined: &'a CombinedChange<'a>,
-        risk: Option<Risk>,
         expand: bool,
     ) -> Self {
         Self {
             object,
             change: &combined.change,
             entries: combined.entries,
-            risk,
             expand,
         }
     }
@@ -131,13 +126,7 @@ impl<'a> ChangeDescription<'a> {
                 format!("{} in {entry}: {values}", self.types())
             }
             ImpactDetail::Changed => format!("{entry}: {values}"),
-            ImpactDetail::Classification => match self.risk.map(|risk| risk.date) {
-                Some(Some(date)) => {
-                    format!("forced upgrade of {entry} after {}", format_date(date))
-                }
-                Some(None) => format!("forced upgrade of {entry} in the next maintenance window"),
-                None => format!("{entry}: {}", self.lifecycles()),
-            },
+            ImpactDetail::Classification => format!("{entry}: {}", self.lifecycles()),
         }
     }
 
@@ -187,9 +176,6 @@ impl<'a> ChangeDescription<'a> {
         if !change.images.is_empty() && change.list() != Some(ImpactEntryKind::KubernetesVersion) {
             subject += &format!(" with {}", self.images());
         }
-        let forced = self
-            .risk
-            .is_some_and(|risk| risk.kind == RiskKind::ForcedUpgrade);
         let mut text = match (&change.before, &change.after) {
             (_, Some(ChangeValue::Fails)) => {
                 format!("maintenance will fail for Shoots that use {subject}")
@@ -199,9 +185,6 @@ impl<'a> ChangeDescription<'a> {
             }
             (Some(target), None) => {
                 return format!("maintenance no longer updates Shoots from {subject} to {target}");
-            }
-            (_, Some(target)) if forced => {
-                format!("forced upgrade from {subject} to {target} in the next maintenance window")
             }
             (_, Some(target)) => {
                 format!("maintenance will update Shoots from {subject} to {target}")
@@ -313,9 +296,6 @@ impl<'a> ChangeDescription<'a> {
         let effect = match (change.kind(), change.rejection_scope()) {
             (ImpactKind::Format, _) => return Some(self.format_effect()),
             (ImpactKind::Vocabulary, _) => return self.capability_effect(),
-            (ImpactKind::Classification, _) if self.risk.is_some() && self.lacks_upgrade_path() => {
-                "the upgrade will fail for the Shoots that have no upgrade path"
-            }
             _ if change.fails_updates() => {
                 "the affected Shoots must stop using this machine type. Until then, their \
                  updates fail with an internal error"
@@ -339,16 +319,6 @@ impl<'a> ChangeDescription<'a> {
             _ => return None,
         };
         Some(effect.to_owned())
-    }
-
-    /// Whether another change reports that Shoots on this version have no upgrade path.
-    fn lacks_upgrade_path(&self) -> bool {
-        self.object.details.changes.iter().any(|other| {
-            other.kind() == ImpactKind::Stuck
-                && other.after.is_some()
-                && !other.pools.is_empty()
-                && other.entry == self.change.entry
-        })
     }
 
     fn format_effect(&self) -> String {
@@ -408,7 +378,6 @@ impl<'a> ChangeDescription<'a> {
             ImpactDetail::Stuck(missing_path) if change.after.is_some() => Some(
                 describe_missing_upgrade_path(missing_path.fault, QuoteStyle::Plain),
             ),
-            ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {
                 let images = if change.images.is_empty() {
                     "the image version".to_owned()
@@ -424,12 +393,13 @@ impl<'a> ChangeDescription<'a> {
                 Some("the machine type is no longer in the profile".to_owned())
             }
             ImpactDetail::Added
+            | ImpactDetail::Classification
             | ImpactDetail::Removed
             | ImpactDetail::Changed
             | ImpactDetail::Format
             | ImpactDetail::Vocabulary
             | ImpactDetail::Impossible { gone: true, .. } => None,
-            _ if is_list_edit && self.risk.is_none() => None,
+            _ if is_list_edit => None,
             _ => describe_cause(cause).map(str::to_owned),
         }
     }
@@ -593,7 +563,7 @@ fn entry_noun(list: ImpactEntryKind) -> &'static str {
 }
 
 /// Returns `None` for causes that the main line already states.
-fn describe_cause(cause: ImpactCause) -> Option<&'static str> {
+pub(super) fn describe_cause(cause: ImpactCause) -> Option<&'static str> {
     Some(match cause {
         ImpactCause::FirstMigration => "the profile is migrated to capabilities",
         ImpactCause::BackToLegacy => "`machineCapabilities` was removed",

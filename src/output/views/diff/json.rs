@@ -363,13 +363,13 @@ impl<'a> DiffReport<'a> {
             *counts.entry(impact.kind().code()).or_default() += 1;
         }
         let details = assessment.comparison.details.iter();
-        let objects = objects.iter().zip(details.zip(assessment.change_risks()));
+        let objects = objects.iter().zip(details.zip(assessment.impact_risks()));
         let findings = list_findings(assessment, sources);
         let affected = AffectedCounts::new(assessment);
         Self {
             schema_version: SCHEMA_VERSION,
             exit_code: assessment.summary.exit_code(),
-            verdict: assessment.server_verdict(),
+            verdict: ChangeVerdict::from(&assessment.summary),
             findings: Some(findings.iter().map(|item| item.json(sources)).collect()),
             not_known: open
                 .iter()

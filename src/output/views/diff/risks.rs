@@ -3,20 +3,22 @@
 use std::collections::HashSet;
 
 use super::context::{ReportContext, object_finding};
-use super::impacts::ChangeDescription;
+use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{ReportEntry, ReportFinding};
-use crate::analysis::impact::ImpactCause;
+use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
+use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::ops::assessment::{
     AssessedItem, AssessedRisk, Category, CauseId, ItemContent, RiskDecision, RiskEffect,
     unite_pools,
 };
+use crate::ops::diff::ComparedObject;
 
 /// Up to this many further effects are all listed.
 const MAX_EFFECTS: usize = 2;
@@ -27,21 +29,6 @@ enum GroupKey<'a> {
     Cause(CauseId),
     /// The same edit to many entries of an object.
     Siblings(Place, SiblingKey<'a>),
-}
-
-/// What one or more effects look like in an entry.
-struct EffectText {
-    kind: RiskKind,
-    text: String,
-    place: Option<Place>,
-    /// The labelled lines that follow the text.
-    details: Vec<(&'static str, Option<String>)>,
-    /// Why it happens.
-    reason: Option<String>,
-    /// Whether the reason adds something to the description of the edit.
-    explains_edit: bool,
-    /// Whether the text describes the edit itself.
-    is_edit: bool,
 }
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
@@ -83,13 +70,10 @@ pub(super) fn build_finding<'a>(
     let entry = describe_risks(context, item.category, &[risk]);
     let message = format!("{}; {}", entry.text, entry.details.join("; "));
     // Only the new revision can be annotated.
-    let place = match risk.effects[0] {
-        RiskEffect::Change(change, _) => change.new,
-        RiskEffect::Shoots(risk) => risk.place,
-    };
-    let place = place.or_else(|| risk.edit?.new);
+    let effect = &risk.effects[0];
+    let place = locate_effect(effect).or_else(|| risk.edit?.new);
     let finding = Finding {
-        anchor: build_anchor(risk),
+        anchor: build_anchor(effect),
         ..object_finding("check/risk", risk.object.item, place, message)
     };
     ReportFinding::for_risk(item, risk.kind, &risk.pools, finding)
@@ -102,41 +86,40 @@ fn describe_risks<'a>(
     risks: &[&AssessedRisk<'a>],
 ) -> ReportEntry {
     let object = risks[0].object;
-    let mut effects = describe_effects(context, risks).into_iter();
+    let mut effects: Vec<_> = risks.iter().flat_map(|risk| &risk.effects).collect();
+    effects.stable_sort_by_key(|effect| (effect.risk.kind, effect.risk.date));
     let title = object_title(&object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
-    let Some(first) = effects.next() else {
+    let Some(&first) = effects.first() else {
         return entry;
     };
-    let further = effects.filter(|effect| effect.text != first.text);
-    let mut further = collect_distinct(further.map(|effect| (effect.kind, effect.text)));
-    (entry.text, entry.location) = (first.text, context.location(first.place));
-    for (label, text) in first.details {
-        entry.add_detail(label, text);
-    }
-    let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
-    if first.is_edit || edits.is_empty() {
-        entry.add_detail("cause", first.reason);
-    } else {
-        entry.add_detail("reason", first.reason.filter(|_| first.explains_edit));
-        let edit = CombinedChange::new(&edits);
-        let mut cause = ChangeDescription::new(object, &edit, None, context.expand).text();
-        further.retain(|(_, text)| *text != cause);
-        match context.location(edit.change.new.or(edit.change.old)) {
-            location if location.is_empty() || location == entry.location => {}
-            location if entry.location.is_empty() => entry.location = location,
-            location => cause += &format!(" ({location})"),
+    entry.text.clone_from(&first.risk.effect);
+    entry.location = context.location(locate_effect(first));
+    entry.add_detail("when", describe_date(first));
+    entry.add_detail("regions", list_regions(first, &effects, context.expand));
+    add_explanation(context, &mut entry, first, risks);
+    let further = effects
+        .iter()
+        .filter(|effect| effect.risk.effect != first.risk.effect);
+    let further = further.map(|effect| {
+        let text = &effect.risk.effect;
+        match describe_date(effect).filter(|_| effect.risk.date != first.risk.date) {
+            Some(date) => (effect.risk.kind, format!("{text} ({date})")),
+            None => (effect.risk.kind, text.clone()),
         }
-        entry.add_detail("cause", Some(cause));
+    });
+    let further = collect_distinct(further);
+    add_further_effects(&mut entry, first.risk.kind, further, context.expand);
+    for text in describe_scope(object, &effects, context.expand) {
+        entry.add_detail("change", Some(text));
     }
-    add_further_effects(&mut entry, first.kind, further, context.expand);
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
         entry.add_detail("affects", Some(unknown.to_owned()));
     } else if !object.is_shoot() {
         entry.add_affected(&pools, context.sources, context.expand);
-    } else if matches!(risks[0].effects[0], RiskEffect::Shoots(_)) {
+    } else {
         let names: Vec<_> = (pools.iter().map(|pool| pool.pool))
             .filter(|name| !name.is_empty())
             .collect();
@@ -161,74 +144,93 @@ fn describe_risks<'a>(
     entry
 }
 
-/// Describes the effects of `risks`. The most severe comes first.
-fn describe_effects<'a>(
-    context: ReportContext<'a>,
-    risks: &[&AssessedRisk<'a>],
-) -> Vec<EffectText> {
-    let (object, expand) = (risks[0].object, context.expand);
-    let effects = risks
+/// The line of a changed flavor or provider image is more precise than that of its version.
+fn locate_effect(effect: &RiskEffect<'_>) -> Option<Place> {
+    let change = effect.changes.first();
+    change.and_then(|change| change.new).or(effect.risk.place)
+}
+
+fn describe_date(effect: &RiskEffect<'_>) -> Option<String> {
+    let date = effect.risk.date?;
+    Some(format!("after {}", format_date(date)))
+}
+
+/// Lists the regions of the effects that are like `first`, if they depend on the region.
+fn list_regions(
+    first: &RiskEffect<'_>,
+    effects: &[&RiskEffect<'_>],
+    expand: bool,
+) -> Option<String> {
+    let kind = first.risk.kind;
+    let lacks_image = |change: &&Change<'_>| change.missing().is_some();
+    let is_regional = first.changes.iter().any(lacks_image)
+        || matches!(
+            kind,
+            RiskKind::NoArtifact | RiskKind::WrongArchitecture | RiskKind::ArtifactChanged
+        );
+    let alike = effects
         .iter()
-        .flat_map(|risk| risk.effects.iter().map(move |effect| (*risk, *effect)));
-    let keyed = effects.enumerate().map(|(index, (risk, effect))| {
-        let key = match effect {
-            RiskEffect::Change(change, _) if !expand && !object.is_shoot() => {
-                SiblingKey::new(change)
-            }
-            _ => None,
-        };
-        ((risk.kind, key.ok_or(index)), (risk, effect))
+        .filter(|effect| is_regional && effect.risk.kind == kind);
+    let pools = alike.flat_map(|effect| &effect.risk.pools);
+    let mut regions = collect_distinct(pools.map(|pool| pool.region));
+    regions.stable_sort_by(|first, second| compare_naturally(first, second));
+    (!regions.is_empty()).then(|| name_list(&regions, "region", expand))
+}
+
+/// Describes the changes that name machine types or provider images, which the risks do not.
+/// Without `expand`, that is only the first effect's missing provider image.
+fn describe_scope<'a>(
+    object: ComparedObject<'a>,
+    effects: &[&RiskEffect<'a>],
+    expand: bool,
+) -> Vec<String> {
+    let limit = if expand { usize::MAX } else { 1 };
+    let changes = effects.iter().take(limit);
+    let changes = changes.flat_map(|effect| &effect.changes).take(limit);
+    let details = changes.filter(|change| match change.kind() {
+        ImpactKind::NoArtifact => true,
+        ImpactKind::Artifact | ImpactKind::Stuck => expand && !change.machine_types.is_empty(),
+        _ => false,
     });
-    let groups = group_by_key(keyed).into_iter();
-    let texts = groups.map(|((kind, _), group)| match group[0] {
-        (_, RiskEffect::Shoots(risk)) => {
-            let same_kind = risks.iter().filter(|other| other.kind == kind);
-            let pools = same_kind.flat_map(|other| &other.pools);
-            let regions = collect_distinct(
-                pools
-                    .map(|pool| pool.region)
-                    .filter(|_| depends_on_region(kind)),
-            );
-            let date = risk.date.map(|date| format!("after {}", format_date(date)));
-            let regions = (!regions.is_empty()).then(|| name_list(&regions, "region", expand));
-            EffectText {
-                kind,
-                text: risk.effect.clone(),
-                place: risk.place,
-                details: vec![("when", date), ("regions", regions)],
-                reason: risk.reason.clone(),
-                explains_edit: true,
-                is_edit: false,
-            }
+    collect_distinct(details.map(|change| {
+        ChangeDescription::new(object, &CombinedChange::new(&[change]), expand).text()
+    }))
+}
+
+/// Says why the `first` effect of `risks` happens, and which edit causes it.
+fn add_explanation<'a>(
+    context: ReportContext<'a>,
+    entry: &mut ReportEntry,
+    first: &RiskEffect<'a>,
+    risks: &[&AssessedRisk<'a>],
+) {
+    let (object, change) = (risks[0].object, first.changes.first().copied());
+    if let Some(change) = change.filter(|_| first.risk.reason.is_none()) {
+        let change = CombinedChange::new(&[change]);
+        let description = ChangeDescription::new(object, &change, context.expand);
+        entry.add_detail("effect", description.effect());
+    }
+    entry.add_detail("reason", first.risk.reason.clone());
+    let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
+    if edits.is_empty() {
+        // A changed list is the fallback if no cause was found.
+        let cause = change.and_then(|change| change.causes.first().copied());
+        let cause = cause.filter(|cause| *cause != ImpactCause::ChangedLists);
+        let cause = cause.and_then(describe_cause);
+        entry.add_detail("cause", cause.map(str::to_owned));
+        if entry.location.is_empty() {
+            entry.location = context.location(change.and_then(|change| change.old));
         }
-        (assessed, RiskEffect::Change(first, risk)) => {
-            let changes = group.iter().filter_map(|(_, effect)| match effect {
-                RiskEffect::Change(change, _) => Some(*change),
-                RiskEffect::Shoots(_) => None,
-            });
-            let combined = CombinedChange::new(&changes.collect::<Vec<_>>());
-            let description = ChangeDescription::new(object, &combined, Some(risk), expand);
-            EffectText {
-                kind,
-                text: description.text(),
-                place: first.new.or(first.old),
-                details: vec![("effect", description.effect())],
-                reason: description.cause(),
-                explains_edit: first.missing().is_some()
-                    || first.missing_upgrade_path().is_some()
-                    || first.causes.first() == Some(&ImpactCause::KubeletConstraint),
-                is_edit: (assessed.edit)
-                    .is_some_and(|edit| (edit.kind(), &edit.entry) == (first.kind(), &first.entry)),
-            }
-        }
-    });
-    let mut texts: Vec<_> = texts.collect();
-    texts.stable_sort_by_key(|effect| (effect.kind, !effect.is_edit));
-    // An edit that is harmful in itself stands for the other effects of its kind.
-    texts.dedup_by(|next, first| {
-        !expand && first.is_edit && !next.is_edit && first.kind == next.kind
-    });
-    texts
+        return;
+    }
+    let edit = CombinedChange::new(&edits);
+    let mut cause = ChangeDescription::new(object, &edit, context.expand).text();
+    match context.location(edit.change.new.or(edit.change.old)) {
+        location if location.is_empty() || location == entry.location => {}
+        location if entry.location.is_empty() => entry.location = location,
+        location => cause += &format!(" ({location})"),
+    }
+    entry.add_detail("cause", Some(cause));
 }
 
 /// Lists few effects in full, and otherwise one for each kind of risk other than `first`.
@@ -253,13 +255,6 @@ fn add_further_effects(
     }
 }
 
-fn depends_on_region(kind: RiskKind) -> bool {
-    matches!(
-        kind,
-        RiskKind::NoArtifact | RiskKind::WrongArchitecture | RiskKind::ArtifactChanged
-    )
-}
-
 pub(super) fn describe_acceptance(
     context: ReportContext<'_>,
     kind: RiskKind,
@@ -277,19 +272,9 @@ pub(super) fn describe_acceptance(
 }
 
 /// Identifies a risk in fingerprints, which must not change when a message is reworded.
-fn build_anchor(risk: &AssessedRisk<'_>) -> String {
-    let mut parts = vec![risk.kind.code()];
-    match risk.effects[0] {
-        RiskEffect::Shoots(risk) => {
-            parts.extend((risk.entries.iter()).flat_map(|entry| [entry.of, &*entry.name]));
-        }
-        RiskEffect::Change(change, _) => {
-            parts.push(change.kind().code());
-            parts.extend((change.entry.iter()).flat_map(|entry| [entry.of, &*entry.name]));
-            parts.extend((change.images.iter()).flat_map(|&(image, version)| [image, version]));
-            let types = change.machine_types.iter().chain(&change.volume_types);
-            parts.extend(types.chain(&change.regions));
-        }
-    }
+fn build_anchor(effect: &RiskEffect<'_>) -> String {
+    let entries = effect.risk.entries.iter();
+    let mut parts = vec![effect.risk.kind.code()];
+    parts.extend(entries.flat_map(|entry| [entry.of, &*entry.name]));
     parts.join(" ")
 }

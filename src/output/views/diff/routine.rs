@@ -85,7 +85,7 @@ pub(super) fn describe_changes<'a>(
     changes: &[&'a Change<'a>],
 ) -> ReportEntry {
     let combined = CombinedChange::new(changes);
-    let description = ChangeDescription::new(object, &combined, None, context.expand);
+    let description = ChangeDescription::new(object, &combined, context.expand);
     let change = &combined.change;
     let title = messages::object_title(&object, context.sources);
     let mut entry = ReportEntry {
@@ -106,11 +106,12 @@ pub(super) fn describe_changes<'a>(
     entry.add_detail("effect", description.effect().or(unchanged));
     entry.add_detail("cause", description.cause());
     if !object.is_shoot() && !object.is_removed_in_use() {
-        let updates = &context.assessment.updates;
+        let risks = &context.assessment.risks;
         let lists: Vec<Vec<_>> = (changes.iter())
             .map(|change| {
-                let is_listed =
-                    |pool: &_| category != Category::Routine || updates.is_routine(change, pool);
+                let is_listed = |pool: &_| {
+                    category != Category::Routine || risks.is_routine(object, change, pool)
+                };
                 change.pools.iter().copied().filter(is_listed).collect()
             })
             .collect();

@@ -469,9 +469,10 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
         json!([{"namespace": "garden-shop", "shoot": "web", "pool": "blue", "file": "s.yaml"}])
     );
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "no upgrade path for image version gardenlinux 1592.9.0 on machine types `m4.large`, `m5.large`\n      with Kubernetes 1.32.5."
+            "no upgrade path for image version gardenlinux 1592.9.0 on machine types `m4.large`, `m5.large` with Kubernetes 1.32.5."
         ),
         "{text}"
     );
@@ -713,7 +714,7 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         .join(" ");
     assert!(
         text.contains(
-            "no upgrade path for Kubernetes version 1.33.1. The version expires on 2030-01-01T00:00:00Z"
+            "no upgrade path for Kubernetes 1.33.1 (new.yaml:9:16) when: after 2030-01-01T00:00:00Z"
         ),
         "{text}"
     );

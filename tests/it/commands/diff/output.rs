@@ -183,7 +183,8 @@ fn a_forced_upgrade_has_its_date_in_json_and_is_not_green_in_html() {
     let page = diff(PROFILE, &new, &with, &["-f", "html"]).stdout;
     assert!(page.contains(r#"<p class="verdict mixed">"#), "{page}");
     assert!(
-        page.contains("forced upgrade of Kubernetes version 1.32.5 after 2027-01-15"),
+        page.contains("forced upgrade of Kubernetes 1.32.5 to 1.33.1")
+            && page.contains("after 2027-01-15"),
         "{page}"
     );
     assert!(!page.contains("<details"), "{page}");

@@ -129,9 +129,9 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
         "{name: m5.large, usable: false,",
         &[("shoot.yaml", &with)],
     );
-    let line = "machine type m5.large: usable → not usable (new.yaml:33:30) effect: existing worker \
-                pools are kept, but no other pool can use it affects: \
-                garden-shop/web (pools blue, green)";
+    let line = "(new.yaml:33:30) effect: existing worker pools are kept, but no other pool can use it \
+                cause: machine type m5.large: usable → not usable affects: garden-shop/web \
+                (pools blue, green)";
     assert!(findings.contains(line), "{findings}");
     // No pool has this one.
     let other = self::report("{name: io1,", "{name: io1, usable: false,");

@@ -1,59 +1,61 @@
-//! Names the harm that a change can do. For Shoots in the input, `confirmation` checks it against
-//! their forecasts.
+//! The released `risk` of an impact. It is derived for JSON and the library, and decides nothing.
 
 use std::collections::HashSet;
 
-use super::{
-    AffectedPool, ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail,
+use crate::analysis::impact::{
+    AffectedPool, ArtifactReplacement, Change, ChangeValue, Impact, ImpactCause, ImpactDetail,
     ImpactEntryKind, ImpactKind, RejectionScope, Risk,
 };
 use crate::base::config::risk::RiskKind;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::Place;
+use crate::ops::assessment::Assessment;
+use crate::ops::diff::{ChangedObject, ComparedObject};
 
-/// Sets the risk of each change to one object.
-pub(crate) fn classify_changes(changes: &mut [Change<'_>], is_shoot: bool) {
-    let classifier = RiskClassifier::new(changes, is_shoot);
-    let risks: Vec<_> = (changes.iter())
-        .map(|change| classifier.classify(change))
-        .collect();
-    for (change, risk) in changes.iter_mut().zip(risks) {
-        change.risk = risk;
+impl<'a> ChangedObject<'a> {
+    /// Pairs each impact with its risk. An impact that harms no Shoot in the input has none.
+    #[must_use]
+    pub fn classify_impacts(&self) -> Vec<(&Impact<'a>, Option<Risk>)> {
+        let changes: Vec<_> = self.impacts.iter().cloned().map(Change::from).collect();
+        let risks = label_changes(self, &changes);
+        self.impacts.iter().zip(risks).collect()
     }
 }
 
-/// Returns the harm that a change would do to any Shoot that uses its entry.
-pub(crate) fn find_potential_risk(change: &Change<'_>) -> Option<Risk> {
-    let (kind, date) = match change.kind() {
-        ImpactKind::Removed if change.list() == Some(ImpactEntryKind::MachineType) => {
-            (RiskKind::Unavailable, Time::MIN)
-        }
-        ImpactKind::Classification => (RiskKind::ForcedUpgrade, earlier_expiration(change)?),
-        ImpactKind::Stuck => (RiskKind::NoUpgradePath, upgrade_path_lost_at(change)?),
-        _ => return None,
-    };
-    Some(risk_after(kind, date))
+impl Assessment<'_> {
+    /// Returns, for each object, the label of each impact that has a part in a reported risk.
+    pub(crate) fn impact_risks(&self) -> Vec<Vec<Option<Risk>>> {
+        let is_reported = |object: ComparedObject<'_>, change: &Change<'_>, label: &Risk| {
+            let mut risks = change
+                .pools
+                .iter()
+                .flat_map(|pool| self.risks.of_shoot(object, pool));
+            // The removal of a whole profile is an error, and has no forecast.
+            change.entry.is_none() && change.images.is_empty()
+                || risks.any(|risk| risk.kind <= label.kind && change.involves(&risk.entries))
+        };
+        let objects = self.comparison.objects().map(|object| {
+            let changes = &object.details.changes;
+            let labels = changes.iter().zip(label_changes(&object, changes));
+            labels
+                .map(|(change, label)| label.filter(|label| is_reported(object, change, label)))
+                .collect()
+        });
+        objects.collect()
+    }
 }
 
-/// Returns when a version expires without an upgrade path, unless the change postpones that.
-fn upgrade_path_lost_at(change: &Change<'_>) -> Option<Time> {
-    let [old, new] = expirations(change);
-    new.filter(|new| old.is_none_or(|old| *new <= old))
-}
-
-/// Returns the new expiration date of a version if the change adds it or brings it forward.
-fn earlier_expiration(change: &Change<'_>) -> Option<Time> {
-    let [old, new] = expirations(change);
-    new.filter(|new| old.is_none_or(|old| *new < old))
-}
-
-fn expirations(change: &Change<'_>) -> [Option<Time>; 2] {
-    [&change.before, &change.after].map(|value| value.as_ref()?.expiration())
-}
-
-fn risk_after(kind: RiskKind, date: Time) -> Risk {
-    let date = (date > Time::MIN).then_some(date);
-    Risk { kind, date }
+/// Returns the harm that each change of an object suggests.
+pub(super) fn label_changes(
+    object: &ChangedObject<'_>,
+    changes: &[Change<'_>],
+) -> Vec<Option<Risk>> {
+    let classifier = RiskClassifier::new(changes, object.item.object.kind == ObjectKind::Shoot);
+    changes
+        .iter()
+        .map(|change| classifier.classify(change))
+        .collect()
 }
 
 /// Identifies a worker pool. The name is empty for a control plane.
@@ -101,7 +103,7 @@ impl<'a> RiskClassifier<'a> {
                     classifier.withdrawn.extend(running_versions(change));
                 }
                 (ImpactKind::Classification, _)
-                    if earlier_expiration(change) == Some(Time::MIN) =>
+                    if change.earlier_expiration() == Some(Time::MIN) =>
                 {
                     classifier.withdrawn.extend(running_versions(change));
                 }
@@ -158,8 +160,9 @@ impl<'a> RiskClassifier<'a> {
             ImpactDetail::Maintenance(None) if change.fails() => RiskKind::MaintenanceFails,
             ImpactDetail::Maintenance(None) if self.is_forced(change) => RiskKind::ForcedUpgrade,
             ImpactDetail::Stuck(_) => {
-                return upgrade_path_lost_at(change)
-                    .map(|date| risk_after(RiskKind::NoUpgradePath, date));
+                return change
+                    .upgrade_path_lost_at()
+                    .map(|date| Risk::after(RiskKind::NoUpgradePath, date));
             }
             ImpactDetail::Classification => return self.forced_by_expiration(change),
             ImpactDetail::Artifact(_)
@@ -182,11 +185,11 @@ impl<'a> RiskClassifier<'a> {
     }
 
     fn forced_by_expiration(&self, change: &'a Change<'a>) -> Option<Risk> {
-        let date = earlier_expiration(change)?;
+        let date = change.earlier_expiration()?;
         // A maintenance impact is more specific, because it has the target version.
         let covered = date == Time::MIN
             && running_versions(change).all(|running| self.maintained.contains(&running));
-        (!covered).then(|| risk_after(RiskKind::ForcedUpgrade, date))
+        (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date))
     }
 }
 

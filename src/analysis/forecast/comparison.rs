@@ -1,0 +1,174 @@
+//! Compares the forecasts of a Shoot under two revisions, and skips what an edit cannot reach.
+
+use std::cell::Cell;
+
+use super::regressions::ForecastComparison;
+use super::{
+    Forecast, ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, Regression, UpdateChange,
+};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::shoot::Shoot;
+use crate::gardener::maintenance::{
+    Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
+};
+
+/// Lists the ways in which a Shoot is worse off. Each array holds the old and the new revision.
+///
+/// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
+/// in both.
+pub(crate) fn find_regressions<'a>(
+    forecasters: [&Forecaster<'_, 'a>; 2],
+    [old, new]: [ForecastSubject<'_, 'a>; 2],
+    edits: Option<&ProfileEdits<'_>>,
+) -> Vec<Regression<'a>> {
+    if !old.is_maintained() || !new.is_maintained() {
+        return Vec::new();
+    }
+    let [old_forecaster, forecaster] = forecasters;
+    let is_affected =
+        |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
+    let checks_state = is_affected(&Cluster::new(new.shoot));
+    let compare = |before: &Forecast<'a>, after: &Forecast<'a>| {
+        let comparison = ForecastComparison {
+            forecasters,
+            old: before,
+            new: after,
+            regressions: Vec::new(),
+        };
+        comparison.find_regressions()
+    };
+
+    // If nothing is worse than the best that could have happened, the old Shoot is not validated.
+    // Nor is a later window that the old revision has too: if it fails, it fails in both.
+    let best = old_forecaster.forecast_optimistically(old.shoot);
+    let has_skipped = Cell::new(false);
+    let is_unchanged = |window: &SimulatedWindow<'a>| {
+        let is_known =
+            |known: &ForecastWindow<'a>| forecaster.is_equivalent(&known.simulated, window);
+        let is_unchanged = window.date.is_some()
+            && edits.is_some_and(|edits| !edits.affects_window(new.shoot, window))
+            && best.windows.iter().any(is_known);
+        has_skipped.set(has_skipped.get() || is_unchanged);
+        is_unchanged
+    };
+    let mut after = forecaster.forecast(new, checks_state, &is_unchanged);
+    if compare(&best, &after).is_empty() {
+        return Vec::new();
+    }
+    if has_skipped.get() {
+        after = forecaster.forecast(new, checks_state, &|_| false);
+    }
+
+    let is_admitted = |window: &SimulatedWindow<'a>| {
+        let result = window.cluster.after(&window.plan);
+        let is_same = |known: &ForecastWindow<'a>| {
+            known.simulated.date.is_some() == window.date.is_some()
+                && known.simulated.cluster == window.cluster
+                && known.resulting_cluster() == result
+        };
+        !is_affected(&window.cluster) && !is_affected(&result) && after.windows.iter().any(is_same)
+    };
+    let before = old_forecaster.forecast(old, checks_state, &is_admitted);
+    compare(&before, &after)
+}
+
+/// Lists the versions of an unchanged Shoot for which the next window has a different result.
+pub(crate) fn find_update_changes<'a>(
+    forecasters: [&Forecaster<'_, 'a>; 2],
+    subject: ForecastSubject<'_, 'a>,
+    edits: &ProfileEdits<'_>,
+) -> Vec<UpdateChange<'a>> {
+    let cluster = Cluster::new(subject.shoot);
+    let [old, new] = forecasters.map(|forecaster| forecaster.plan_window(cluster.clone(), None));
+    if forecasters[1].is_equivalent(&old, &new) && !edits.affects_window(subject.shoot, &new) {
+        return Vec::new();
+    }
+    match forecasters.map(|forecaster| forecaster.forecast_next_window(subject)) {
+        [Some(old), Some(new)] => new.compare_all(&old),
+        _ => Vec::new(),
+    }
+}
+
+/// Whether a profile change certainly leaves the next window of an unchanged Shoot as it is, and
+/// makes no later one worse.
+///
+/// The control plane and each pool are planned separately, because far more Shoots share those.
+pub(crate) fn is_unaffected<'a>(
+    forecasters: [&Forecaster<'_, 'a>; 2],
+    edits: &ProfileEdits<'_>,
+    shoot: &Shoot<'a>,
+) -> bool {
+    let cluster = Cluster::new(shoot);
+    let keeps_schedule = |pools: Vec<MaintainedPool<'a>>| {
+        let part = Cluster { pools, ..cluster };
+        let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
+        old.len() == new.len()
+            && old.iter().zip(new.iter()).all(|(old, new)| {
+                let (old, new) = (&old.simulated, &new.simulated);
+                old.at == new.at
+                    && forecasters[1].is_equivalent(old, new)
+                    && !edits.affects_window(shoot, new)
+            })
+    };
+    let mut pools = cluster.pools.iter().filter(|pool| {
+        pool.kubernetes.is_some()
+            || pool
+                .image
+                .is_some_and(|image| edits.affects_image(image.name))
+    });
+    !edits.affects(shoot, &cluster)
+        && keeps_schedule(Vec::new())
+        && pools.all(|pool| keeps_schedule(vec![pool.clone()]))
+}
+
+/// What admission and the search for regressions read of an outcome.
+#[derive(Clone, Copy, PartialEq)]
+struct UpdateSummary<'a> {
+    target: Option<&'a str>,
+    is_forced: Option<bool>,
+    /// The target's classification, if it can get the update rejected.
+    inactive: Option<Classification>,
+}
+
+impl<'a> UpdateSummary<'a> {
+    fn new(outcome: &Outcome<'a>) -> Self {
+        let state = outcome.moves().and_then(|update| update.state);
+        let mut inactive = [Classification::Unavailable, Classification::Expired].into_iter();
+        Self {
+            target: outcome.moves().map(|update| update.to),
+            is_forced: outcome.cause().map(UpdateCause::forces),
+            inactive: inactive.find(|name| state.is_some_and(|state| state == *name)),
+        }
+    }
+
+    fn list_pools(plan: &MaintenancePlan<'a>) -> impl Iterator<Item = Self> {
+        let images = plan.images.iter().flatten().map(|step| &step.outcome);
+        let kubelets = plan.workers_kubernetes.iter().map(|step| &step.outcome);
+        images.chain(kubelets).map(Self::new)
+    }
+}
+
+impl<'a> Forecaster<'_, 'a> {
+    /// Whether two windows make the same request. A later window may have another patch version of
+    /// the control plane, unless a kubelet constraint or a pool's own version can tell them apart.
+    fn is_equivalent(&self, old: &SimulatedWindow<'a>, new: &SimulatedWindow<'a>) -> bool {
+        let pools = &new.cluster.pools;
+        let is_alike = |before: &str, after: &str| {
+            before == after
+                || new.date.is_some()
+                    && pools.iter().all(|pool| pool.kubernetes.is_none())
+                    && self.maintenance.are_interchangeable(before, after)
+        };
+        let before = UpdateSummary::new(&old.plan.kubernetes.outcome);
+        let after = UpdateSummary::new(&new.plan.kubernetes.outcome);
+        old.date.is_some() == new.date.is_some()
+            && (before.is_forced, before.inactive) == (after.is_forced, after.inactive)
+            && old.cluster.pools == *pools
+            && UpdateSummary::list_pools(&old.plan).eq(UpdateSummary::list_pools(&new.plan))
+            && is_alike(old.cluster.kubernetes, new.cluster.kubernetes)
+            && is_alike(
+                before.target.unwrap_or_default(),
+                after.target.unwrap_or_default(),
+            )
+    }
+}

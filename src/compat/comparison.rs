@@ -1,0 +1,73 @@
+//! Converts between a [`Comparison`] and the released [`Diff`].
+
+use super::impact_risks::label_changes;
+use crate::analysis::impact::{
+    Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
+};
+use crate::ops::diff::{
+    ChangedObject, Comparison, Diff, NO_SHOOTS, NodePlan, ObjectDetails, UnanalyzedField,
+};
+
+impl<'a> Comparison<'a> {
+    /// Fills in the released impacts, once the changes are final.
+    pub(crate) fn derive_impacts(&mut self) {
+        for (object, details) in self.diff.objects.iter_mut().zip(&self.details) {
+            object.impacts = details.changes.iter().map(Change::to_impact).collect();
+        }
+    }
+
+    /// Rebuilds a comparison from the part that a caller of the library passes in. That has no
+    /// forecasts, so the labels of the impacts stand in for their risks.
+    pub(crate) fn from_released(diff: Diff<'a>) -> Self {
+        let details = diff.objects.iter().map(|object| {
+            let mut notes = diff.notes.iter().filter(|note| note.rule == NO_SHOOTS);
+            let lacks_shoots = notes.any(|note| note.subject == *object.item.subject());
+            rebuild_details(object, lacks_shoots)
+        });
+        Self {
+            details: details.collect(),
+            coverage: None,
+            nodes: NodePlan::default(),
+            diff,
+        }
+    }
+}
+
+fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> ObjectDetails<'a> {
+    let changes: Vec<_> = object.impacts.iter().cloned().map(Change::from).collect();
+    let labels = changes.iter().zip(label_changes(object, &changes));
+    let risks = labels.filter_map(|(change, label)| match label {
+        _ if object.is_removed_in_use() => None,
+        Some(label) => Some(rebuild_risk(change, label)),
+        None => find_potential_risk(change).filter(|_| lacks_shoots),
+    });
+    let unanalyzed = object.not_judged.iter().map(|path| UnanalyzedField {
+        section: path.clone(),
+        path: path.clone(),
+        place: object.item.name_at(),
+        values: [None, None],
+    });
+    ObjectDetails {
+        risks: risks.collect(),
+        unanalyzed: unanalyzed.collect(),
+        changes,
+        ..ObjectDetails::default()
+    }
+}
+
+fn rebuild_risk<'a>(change: &Change<'a>, label: Risk) -> ShootRisk<'a> {
+    let images = change.images.iter().map(|&(image, version)| {
+        ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version)
+    });
+    let entries: Vec<_> = change.entry.iter().cloned().chain(images).collect();
+    let subject = entries.first().map(|entry| format!("{entry}: "));
+    ShootRisk {
+        kind: label.kind,
+        date: label.date,
+        effect: subject.unwrap_or_default() + label.kind.summary(),
+        reason: None,
+        entries,
+        place: change.new,
+        pools: change.pools.clone(),
+    }
+}
