@@ -68,6 +68,10 @@ def machine_type(number: int, legacy: bool = False) -> Manifest:
 
 def profile(name: str, versions: int, machine_types: int = 10, legacy: bool = False) -> str:
     """A CloudProfile with `versions` versions of each image."""
+    return document("CloudProfile", {"name": name}, profile_spec(versions, machine_types, legacy))
+
+
+def profile_spec(versions: int, machine_types: int, legacy: bool) -> Manifest:
     numbers = range(versions)
     kubernetes = [{"version": f"1.{minor}.{patch}"} for minor in range(35, 31, -1) for patch in range(10)]
     capabilities = [
@@ -78,7 +82,7 @@ def profile(name: str, versions: int, machine_types: int = 10, legacy: bool = Fa
     amis = [
         {"name": image, "versions": [provider_version(image, number, legacy) for number in numbers]} for image in IMAGES
     ]
-    spec = {
+    return {
         "type": "aws",
         "kubernetes": {"versions": kubernetes},
         **({} if legacy else {"machineCapabilities": capabilities}),
@@ -88,7 +92,6 @@ def profile(name: str, versions: int, machine_types: int = 10, legacy: bool = Fa
         "regions": [{"name": region, "zones": [{"name": region + zone} for zone in "abc"]} for region in REGIONS],
         "providerConfig": {"apiVersion": AWS_API, "kind": "CloudProfileConfig", "machineImages": amis},
     }
-    return document("CloudProfile", {"name": name}, spec)
 
 
 def namespaced_profile(project: int, parent: str) -> str:

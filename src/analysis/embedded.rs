@@ -55,16 +55,23 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
 /// A quick test that avoids parsing ordinary manifests twice.
 fn may_embed(text: &str) -> bool {
     let is_nested = |offset: usize| {
-        let before = text[..offset]
-            .trim_end_matches(['"', '\''])
-            .strip_suffix("apiVersion: ");
-        text[offset + GROUP.len()..].starts_with("/v")
-            && !before.is_some_and(|before| before.is_empty() || before.ends_with('\n'))
+        text[offset + GROUP.len()..].starts_with("/v") && !is_top_level(&text[..offset])
     };
     [MANAGED_PROFILE, "Secret", "binaryData"]
         .iter()
         .any(|word| memmem::find(text.as_bytes(), word.as_bytes()).is_some())
         || memmem::find_iter(text.as_bytes(), GROUP).any(is_nested)
+}
+
+/// Whether the value after `before` is the `apiVersion` of a YAML document, or the first member of
+/// a JSON file.
+fn is_top_level(before: &str) -> bool {
+    let before = before.trim_end_matches(['"', '\'']);
+    if let Some(before) = before.strip_suffix("apiVersion: ") {
+        return before.is_empty() || before.ends_with('\n');
+    }
+    let before = before.trim_end().strip_suffix(r#""apiVersion":"#);
+    before.is_some_and(|before| before.trim() == "{")
 }
 
 struct EmbeddedManifest {

@@ -63,20 +63,20 @@ impl DecodedObject<'_> {
             self.object.prefix.is_root() && other.object.prefix.is_root() && own_text == other_text;
         // Objects of different `Sources` can have equal IDs.
         let is_same = std::ptr::eq(self.text, other.text) && self.is_same_object(other);
-        matched || is_same || {
-            let json = |item: &DecodedObject<'_>| item.document.tree.to_json(item.object.node);
-            json(self) == json(other)
-        }
+        let (tree, node) = (&other.document.tree, other.object.node);
+        matched
+            || is_same
+            || self
+                .document
+                .tree
+                .has_same_json(self.object.node, tree, node)
     }
 
     /// Whether two objects have equal specs.
     #[must_use]
     pub fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
-        let spec = |item: &DecodedObject<'_>| {
-            let node = item.cursor().field("spec").node();
-            node.map(|node| item.document.tree.to_json(node))
-        };
-        self.is_equivalent(other) || spec(self) == spec(other)
+        let (spec, other_spec) = (self.cursor().field("spec"), other.cursor().field("spec"));
+        self.is_equivalent(other) || spec.same_as(other_spec)
     }
 
     /// Whether a finding refers to this object.

@@ -248,9 +248,7 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn same_as(self, other: Cursor<'_>) -> bool {
         match (self.node, other.node) {
-            (Some(node), Some(other_node)) => {
-                self.tree.to_json(node) == other.tree.to_json(other_node)
-            }
+            (Some(node), Some(other_node)) => self.tree.has_same_json(node, other.tree, other_node),
             (None, None) => true,
             _ => self.is_set() == other.is_set(),
         }

@@ -37,6 +37,34 @@ impl Tree<'_> {
         }
     }
 
+    /// Whether two nodes have the same JSON value. Only scalars and reordered mappings are converted.
+    pub(crate) fn has_same_json(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
+        let is_same = |own: NodeId, theirs: NodeId| self.has_same_json(own, other, theirs);
+        match (self.value(id), other.value(other_id)) {
+            (NodeValue::String(own), NodeValue::String(theirs)) => own == theirs,
+            (NodeValue::Sequence, NodeValue::Sequence) => {
+                let (own, theirs) = (self.items(id), other.items(other_id));
+                own.len() == theirs.len() && own.iter().zip(theirs).all(|(a, b)| is_same(*a, *b))
+            }
+            (NodeValue::Mapping, NodeValue::Mapping) if self.keys(id).eq(other.keys(other_id)) => {
+                let mut entries = self.entries(id).zip(other.entries(other_id)).enumerate();
+                // Of duplicate keys, the last one counts.
+                entries.all(|(index, (own, theirs))| {
+                    is_same(own.value, theirs.value)
+                        || self
+                            .keys(id)
+                            .skip(index + 1)
+                            .any(|key| key == self.key(own.key))
+                })
+            }
+            _ => self.to_json(id) == other.to_json(other_id),
+        }
+    }
+
+    fn keys(&self, id: NodeId) -> impl Iterator<Item = &str> {
+        self.entries(id).map(move |entry| self.key(entry.key))
+    }
+
     /// A cheap test that the compact JSON is at most `bytes` long. Without aliases, one source byte
     /// expands to at most eight.
     #[must_use]

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
@@ -11,6 +12,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintRequest;
 use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::ObjectPair;
 
 /// The objects of a revision.
@@ -29,12 +31,8 @@ pub(super) fn find_newly_shadowed_entries(
     pairs: &[ObjectPair<'_>],
     settings: &Settings,
 ) -> Vec<Finding> {
-    let parents: BTreeSet<&str> = (pairs.iter().filter_map(ObjectPair::selected_update))
-        .map(|[_, new]| new)
-        .filter(|item| item.object.kind == ObjectKind::CloudProfile)
-        .map(|item| *item.object.meta.name)
-        .collect();
-    if !new.items().any(|item| is_child_of(item, &parents)) {
+    let selection = ChildSelection::new(pairs, new);
+    if !new.items().any(|item| selection.contains(item)) {
         return Vec::new();
     }
     // Match findings by child and message, because locations may shift. Unpaired objects are the
@@ -44,12 +42,12 @@ pub(super) fn find_newly_shadowed_entries(
         .filter_map(|pair| Some((pair.new?.object_id(), pair.old?.object_id())))
         .collect();
     let mut known: HashMap<(ObjectId<'_>, String), usize> = HashMap::new();
-    for (child, finding) in old.find_shadowed_entries(sources, &parents, settings) {
+    for (child, finding) in old.find_shadowed_entries(sources, &selection, settings) {
         *known
             .entry((child.object_id(), finding.message))
             .or_default() += 1;
     }
-    let mut findings = new.find_shadowed_entries(sources, &parents, settings);
+    let mut findings = new.find_shadowed_entries(sources, &selection, settings);
     findings.retain(|(child, finding)| {
         let id = child.object_id();
         let before = partners.get(&id).copied().unwrap_or(id);
@@ -64,8 +62,45 @@ pub(super) fn find_newly_shadowed_entries(
     findings.into_iter().map(|(_, finding)| finding).collect()
 }
 
-fn is_child_of(item: &DecodedObject<'_>, parents: &BTreeSet<&str>) -> bool {
-    matches!(&item.body, ObjectSpec::NamespacedCloudProfile(child) if parents.contains(*child.parent.name))
+/// The NamespacedCloudProfiles that may shadow another entry after the change. Linting one is
+/// expensive, because it is merged with its parent.
+struct ChildSelection<'a> {
+    /// The edits of the changed parents, by name.
+    parents: HashMap<&'a str, Vec<ProfileEdits<'a>>>,
+    /// Both revisions of the objects that change.
+    changed: HashSet<ObjectId<'a>>,
+}
+
+impl<'a> ChildSelection<'a> {
+    fn new(pairs: &[ObjectPair<'a>], revision: RevisionFiles<'_, '_>) -> Self {
+        let names = revision.items().filter_map(|item| match &item.body {
+            ObjectSpec::NamespacedCloudProfile(child) => Some(*child.parent.name),
+            _ => None,
+        });
+        let names: HashSet<&str> = names.collect();
+        let mut parents: HashMap<_, Vec<_>> = HashMap::new();
+        for [old, new] in pairs.iter().filter_map(ObjectPair::selected_update) {
+            let name = *new.object.meta.name;
+            if new.object.kind == ObjectKind::CloudProfile && names.contains(name) {
+                let edits = ProfileEdits::between(old, new);
+                parents.entry(name).or_default().push(edits);
+            }
+        }
+        let changed = pairs.iter().filter(|pair| pair.state != ChangeState::Same);
+        let changed = changed.flat_map(|pair| pair.old.into_iter().chain(pair.new));
+        Self {
+            parents,
+            changed: changed.map(DecodedObject::object_id).collect(),
+        }
+    }
+
+    fn contains(&self, item: &DecodedObject<'a>) -> bool {
+        let ObjectSpec::NamespacedCloudProfile(child) = &item.body else {
+            return false;
+        };
+        let mut edits = self.parents.get(*child.parent.name).into_iter().flatten();
+        edits.any(|edits| edits.overlaps(&child.spec) || self.changed.contains(&item.object_id()))
+    }
 }
 
 impl<'a> RevisionFiles<'_, 'a> {
@@ -75,16 +110,16 @@ impl<'a> RevisionFiles<'_, 'a> {
             .flat_map(|landscape| &landscape.items)
     }
 
-    /// The findings for shadowed entries of `parents`, each with its child.
+    /// The findings for the entries that the selected children shadow, each with its child.
     fn find_shadowed_entries(
         &self,
         sources: &Sources,
-        parents: &BTreeSet<&str>,
+        selection: &ChildSelection<'_>,
         settings: &Settings,
     ) -> Vec<(&DecodedObject<'a>, Finding)> {
         let children: Vec<&DecodedObject<'a>> = self
             .items()
-            .filter(|item| is_child_of(item, parents))
+            .filter(|item| selection.contains(item))
             .collect();
         let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
         // The rule needs only the CloudProfiles as context.
