@@ -122,6 +122,19 @@ fn a_project_member_reads_the_namespace_of_the_context() {
 }
 
 #[test]
+fn one_project_does_not_vouch_for_a_cloud_profile() {
+    for args in [&["lint"][..], &["retire", "kubernetes", "1.31.7"]] {
+        let (ran, _) = run_with_script(&member_script(), args);
+        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
+        assert_eq!(
+            ran.stderr,
+            "cpcap: --live: kubectl failed: Error from server (Forbidden): denied; select what you \
+             may list with --namespace\n"
+        );
+    }
+}
+
+#[test]
 fn commands_about_profiles_do_not_list_shoots() {
     for args in [&["table"][..], &["table", "--namespace=garden-shop"]] {
         let (ran, calls) = run_with_script(&member_script(), args);
@@ -228,7 +241,7 @@ impl Cluster {
             "current-context": "admin",
             "clusters": [{"name": "test", "cluster": {"server": format!("https://127.0.0.1:{port}"), "insecure-skip-tls-verify": true}}],
             "users": users.map(|name| json!({"name": name, "user": {"token": name}})),
-            "contexts": users.map(|name| json!({"name": name, "context": {"cluster": "test", "user": name}})),
+            "contexts": users.map(|name| json!({"name": name, "context": {"cluster": "test", "user": name, "namespace": "garden-shop"}})),
         });
         let dir = Dir::with(&[
             ("kubeconfig", &kubeconfig.to_string()),
@@ -456,6 +469,14 @@ fn reads_a_real_api_server() {
         "{}{}",
         ran.stdout,
         ran.stderr
+    );
+
+    // Without manifests, only the context shows the namespace.
+    let ran = cluster.run(&Dir::new(), &["uses", "--live", "--context=owner"]);
+    assert_eq!(
+        ran.stderr,
+        "cpcap: read 1 Shoot: 0 in manifests, 1 in cluster owner; the fleet is incomplete, because \
+         only garden-shop could be read\n"
     );
 
     for (args, message) in [

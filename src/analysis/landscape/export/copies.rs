@@ -1,12 +1,14 @@
 //! Merges export files, so that each object counts once and their order does not matter.
 
 use std::cmp::Ordering;
+use std::collections::HashMap;
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use super::section::ExportSection;
 use super::unused_fields::{ROTATION, UNUSED_FIELDS};
 use super::{Export, ExportFile, ExportWarning, ExportedObject, StoredObject};
+use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree};
@@ -31,22 +33,31 @@ impl ObjectState {
             uid: metadata.field("uid").optional_string().map(hash),
         }
     }
+
+    fn is_newer_than(&self, other: &Self) -> bool {
+        let by_version = compare_known(self.resource_version, other.resource_version);
+        let by_generation = compare_known(self.generation, other.generation);
+        by_generation.then(by_version).is_gt() && by_version.is_ge()
+    }
+}
+
+fn compare_known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
+    let both = one.zip(other);
+    both.map_or(Ordering::Equal, |(one, other)| one.cmp(&other))
 }
 
 impl StoredObject {
-    /// Returns whether this copy, which sorts after `other`, is newer rather than equal.
+    fn describe(&self) -> String {
+        let name = qualified_name(&self.key.namespace, &self.key.name);
+        format!("{} {name}", self.key.kind)
+    }
+
+    /// Fails unless this copy can stand in for `other`. Returns whether it is newer, not just equal.
     fn replaces(&self, other: &Self) -> Result<bool, ConflictReason> {
-        fn compare_known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
-            let both = one.zip(other);
-            both.map_or(Ordering::Equal, |(one, other)| one.cmp(&other))
-        }
-        let (new, old) = (self.state, other.state);
-        if compare_known(new.uid, old.uid).is_ne() {
+        if compare_known(self.state.uid, other.state.uid).is_ne() {
             return Err(ConflictReason::DifferentUid);
         }
-        let by_generation = compare_known(new.generation, old.generation);
-        let by_version = compare_known(new.resource_version, old.resource_version);
-        if by_generation.then(by_version).is_gt() && by_version.is_ge() {
+        if self.state.is_newer_than(&other.state) {
             return Ok(true);
         }
         match self.hash_content() == other.hash_content() {
@@ -117,9 +128,8 @@ impl ConflictingCopies {
         let locate = |copy: &ObjectCopy| (names[copy.file], copy.object.line);
         let (one_at, other_at) = (locate(one), locate(other));
         let (first, second) = (one_at.min(other_at), one_at.max(other_at));
-        let key = &one.object.key;
         Self {
-            object: format!("{} {}", key.kind, qualified_name(&key.namespace, &key.name)),
+            object: one.object.describe(),
             locations: format!("{}:{} and {}:{}", first.0, first.1, second.0, second.1),
             reason,
         }
@@ -145,6 +155,36 @@ impl fmt::Display for ConflictingCopies {
 }
 
 impl std::error::Error for ConflictingCopies {}
+
+/// The revisions of the objects in some exports.
+#[derive(Default)]
+pub(crate) struct KnownRevisions(HashMap<OwnedObjectKey, ObjectState>);
+
+impl KnownRevisions {
+    pub(crate) fn add(&mut self, file: &ExportFile) {
+        for object in &file.objects {
+            let known = self.0.entry(object.key.clone()).or_insert(object.state);
+            *known = object.state.max(*known);
+        }
+    }
+}
+
+impl ExportFile {
+    /// Describes an object that would be lost if the file were read like manifests, where the last
+    /// copy in a file wins and the `preferred` ones win over that.
+    pub(crate) fn find_hidden_copy(&self, preferred: &KnownRevisions) -> Option<String> {
+        let mut last = HashMap::new();
+        let hidden = self.objects.iter().rev().find(|object| {
+            let later = *last.entry(&object.key).or_insert(*object);
+            let is_newer = |other: &ObjectState| {
+                other.uid == object.state.uid && object.state.is_newer_than(other)
+            };
+            !std::ptr::eq(later, *object) && later.replaces(object).is_err()
+                || preferred.0.get(&object.key).is_some_and(is_newer)
+        })?;
+        Some(format!("{} at line {}", hidden.describe(), hidden.line))
+    }
+}
 
 /// An object, and the index of its file.
 struct ObjectCopy {

@@ -3,8 +3,9 @@
 use super::ExportError;
 
 /// How the lines start that kubectl prints when it fails.
-pub(crate) const KUBECTL_ERRORS: [&str; 5] = [
+pub(crate) const KUBECTL_ERRORS: [&str; 6] = [
     "error: ",
+    "Error in configuration",
     "Error from server",
     "The connection to the server",
     "Unable to connect to the server",

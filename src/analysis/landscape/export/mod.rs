@@ -20,7 +20,7 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::{FilePosition, LONGEST, LineColumn, Source};
 use crate::base::yaml::{self, TextError};
 
-pub(crate) use copies::merge_files;
+pub(crate) use copies::{KnownRevisions, merge_files};
 pub(crate) use detect::{decode_head, is_compressed_export, is_export};
 pub(crate) use error::ExportError;
 pub(crate) use foreign_lines::KUBECTL_ERRORS;

@@ -84,6 +84,14 @@ impl fmt::Display for LiveError {
 
 impl std::error::Error for LiveError {}
 
+/// What a command needs from the cluster.
+pub(super) struct LiveQuery<'a> {
+    pub needs_shoots: bool,
+    pub manifest_namespaces: BTreeSet<&'a str>,
+    /// Whether the namespace of the context may stand in for all namespaces.
+    pub may_use_context: bool,
+}
+
 #[derive(Clone, Copy)]
 enum Scope<'a> {
     /// The namespace of the kubeconfig context, or none for a cluster-scoped kind.
@@ -124,31 +132,27 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
 
     /// Reads the profiles, and the Shoots if they are needed. Returns the namespaces whose Shoots
     /// were read, unless they are all.
-    pub(super) fn read(
-        &mut self,
-        needs_shoots: bool,
-        manifest_namespaces: &BTreeSet<&str>,
-    ) -> Result<Option<Vec<String>>, LiveError> {
+    pub(super) fn read(&mut self, query: &LiveQuery<'_>) -> Result<Option<Vec<String>>, LiveError> {
         self.get("cloudprofiles", Scope::Default)?;
         let selected = BTreeSet::from_iter(&self.args.kube_namespaces);
         if !selected.is_empty() {
             for namespace in &selected {
-                if needs_shoots {
+                if query.needs_shoots {
                     self.get(SHOOTS, Scope::Namespace(namespace))?;
                 }
                 self.get(NAMESPACED_PROFILES, Scope::Namespace(namespace))?;
             }
             return Ok(Some(selected.into_iter().cloned().collect()));
         }
-        let namespaces = match needs_shoots {
-            true => self.get_permitted(SHOOTS, manifest_namespaces)?,
+        let namespaces = match query.needs_shoots {
+            true => self.get_permitted(SHOOTS, query)?,
             false => None,
         };
-        match self.get_permitted(NAMESPACED_PROFILES, manifest_namespaces) {
+        match self.get_permitted(NAMESPACED_PROFILES, query) {
             // A missing NamespacedCloudProfile is also reported with each Shoot that needs it.
             Err(error) if error.is_forbidden() => self.io.complain(
-                "warning: --live: you may not list NamespacedCloudProfiles in all namespaces or in \
-                 that of the context; select yours with --namespace",
+                "warning: --live: you may not list NamespacedCloudProfiles in all namespaces; \
+                 select yours with --namespace",
             ),
             result => drop(result?),
         }
@@ -160,18 +164,19 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
     fn get_permitted(
         &mut self,
         resource: &str,
-        manifest_namespaces: &BTreeSet<&str>,
+        query: &LiveQuery<'_>,
     ) -> Result<Option<Vec<String>>, LiveError> {
         let forbidden = match self.get(resource, Scope::AllNamespaces) {
             Err(error) if error.is_forbidden() => error,
             result => return result.map(|()| None),
         };
         let known = self.reader.namespaces().len();
-        let has_default = self.get_unless_forbidden(resource, Scope::Default)?;
+        let has_default =
+            query.may_use_context && self.get_unless_forbidden(resource, Scope::Default)?;
         // The objects show which namespace that was.
         let namespaces = self.reader.namespaces().skip(known);
         let mut permitted: BTreeSet<String> = namespaces.map(str::to_owned).collect();
-        for namespace in manifest_namespaces {
+        for namespace in &query.manifest_namespaces {
             if !permitted.contains(*namespace)
                 && self.get_unless_forbidden(resource, Scope::Namespace(namespace))?
             {

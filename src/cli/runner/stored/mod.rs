@@ -4,6 +4,7 @@ mod identity;
 mod live;
 mod relay;
 mod source;
+mod unnamed;
 
 use std::path::Path;
 
@@ -19,6 +20,7 @@ pub(super) use identity::NamedPaths;
 
 use identity::ManifestIndex;
 use source::ExportSource;
+use unnamed::verify_unnamed_exports;
 
 /// The command that writes an export.
 const EXPORT_COMMAND: &str = "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml";
@@ -46,7 +48,7 @@ pub(super) fn load_stored_objects(
         .iter()
         .map(|loaded| ManifestIndex::new(loaded, command.validates_files))
         .collect();
-    let mut source = ExportSource::new(reader, &indexes, command.needs_shoots);
+    let mut source = ExportSource::new(reader, &indexes, command);
     let mut selected = Vec::new();
     for name in &names {
         let mut exports: Vec<&ExportRequest> = Vec::new();
@@ -71,6 +73,9 @@ pub(super) fn load_stored_objects(
         selected.push(source.load(&exports, landscapes, io)?);
     }
     for ((loaded, index), exports) in landscapes.iter_mut().zip(&indexes).zip(selected) {
+        if command.needs_shoots && !command.validates_files {
+            verify_unnamed_exports(loaded, &source.preferred)?;
+        }
         let exports = exports.iter();
         let exports: Vec<_> = exports.map(|(rank, export)| (*rank, &**export)).collect();
         index.add_exports(loaded, &exports, command.subject, named);

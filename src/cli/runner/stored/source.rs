@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use super::identity::{LoadedExport, ManifestIndex};
-use super::live::Kubectl;
+use super::live::{Kubectl, LiveQuery};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::export::{
-    ExportError, ExportFile, ExportReader, ExportSection, MAX_BYTES, merge_files,
+    ExportError, ExportFile, ExportReader, ExportSection, KnownRevisions, MAX_BYTES, merge_files,
 };
 use crate::base::deployment::OwnedObjectKey;
 use crate::cli::disk::describe_io_error;
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::Confinement;
-use crate::cli::runner::LoadedInputs;
+use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Io, inputs, memory, progress};
 
 /// A file with one of these extensions, or that of a manifest, is never skipped.
@@ -81,20 +81,25 @@ pub(super) struct ExportSource<'r> {
     reader: &'r InputReader<'r>,
     indexes: &'r [ManifestIndex],
     needs_shoots: bool,
+    subject: CommandSubject,
     loaded: Vec<(Vec<ExportInput>, Vec<Rc<LoadedExport>>)>,
+    /// The objects of `--stored`, which take precedence over those in ordinary input files.
+    pub preferred: KnownRevisions,
 }
 
 impl<'r> ExportSource<'r> {
     pub(super) fn new(
         reader: &'r InputReader<'r>,
         indexes: &'r [ManifestIndex],
-        needs_shoots: bool,
+        command: &InputRequest<'_>,
     ) -> Self {
         Self {
             reader,
             indexes,
-            needs_shoots,
+            needs_shoots: command.needs_shoots,
+            subject: command.subject,
             loaded: Vec::new(),
+            preferred: KnownRevisions::default(),
         }
     }
 
@@ -107,7 +112,12 @@ impl<'r> ExportSource<'r> {
         io: &mut Io<'_>,
     ) -> CliResult<Vec<(Precedence, Rc<LoadedExport>)>> {
         let (mut exports, mut earlier) = (Vec::new(), Vec::<usize>::new());
-        for peers in requests.chunk_by(|a, b| a.precedence == b.precedence) {
+        // The shell expands `--stored DIR/*` to one flag and further arguments.
+        let rank = |request: &ExportRequest| match request.precedence {
+            Precedence::OtherArgument => Precedence::StoredFlag,
+            other => other,
+        };
+        for peers in requests.chunk_by(|a, b| rank(a) == rank(b)) {
             let mut inputs = list_inputs(peers, &io.cwd)?;
             for position in &earlier {
                 let known = &self.loaded[*position].0;
@@ -117,11 +127,21 @@ impl<'r> ExportSource<'r> {
             let position = known.unwrap_or(self.loaded.len());
             if known.is_none() {
                 let files = self.read(&inputs, io)?;
+                if peers[0].precedence == Precedence::StoredFlag {
+                    files.iter().for_each(|(_, file)| self.preferred.add(file));
+                }
                 let added = add_files(files, landscapes, io)?;
                 self.loaded.push((inputs, added));
             }
+            let (inputs, added) = &self.loaded[position];
+            // As with a missing file, a setting may go without an export if none is needed.
+            let has_flag = requests[0].precedence == Precedence::StoredFlag;
+            let is_required = peers[0].setting.is_none() || self.needs_shoots && !has_flag;
+            if is_required && added.is_empty() && !inputs.is_empty() {
+                return Err(CliError::input("none of the skipped files is an export"));
+            }
             earlier.push(position);
-            let added = self.loaded[position].1.iter();
+            let added = added.iter();
             exports.extend(added.map(|export| (peers[0].precedence, Rc::clone(export))));
         }
         Ok(exports)
@@ -152,9 +172,6 @@ impl<'r> ExportSource<'r> {
             files.extend(label.map(|label| (label, file)));
         }
         progress::set_read_count(0);
-        if files.is_empty() && !inputs.is_empty() {
-            return Err(CliError::input("none of these files is an export"));
-        }
         Ok(files)
     }
 
@@ -170,7 +187,13 @@ impl<'r> ExportSource<'r> {
             ExportInput::Cluster => {
                 let mut kubectl = Kubectl::new(&options.stored, reader, io);
                 let namespaces = self.indexes.iter().flat_map(ManifestIndex::namespaces);
-                let namespaces = kubectl.read(self.needs_shoots, &namespaces.collect());
+                let namespaces = kubectl.read(&LiveQuery {
+                    needs_shoots: self.needs_shoots,
+                    manifest_namespaces: namespaces.collect(),
+                    // One project cannot show that a change to a CloudProfile is safe.
+                    may_use_context: self.subject != CommandSubject::Manifests
+                        || !self.indexes.iter().any(ManifestIndex::has_cloud_profile),
+                });
                 return Ok(Some(ExportLabel {
                     name: kubectl.cluster_name(),
                     namespaces: namespaces.map_err(CliError::operation)?,
