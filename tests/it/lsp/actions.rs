@@ -169,14 +169,14 @@ fn the_expiration_action_matches_retire() {
         let mut client = Client::new(dir.path(), &json!({}));
         let uri = client.open(&dir.path().join("profile.yaml"), text);
         let all = actions(&mut client, &uri, &after(text, mark), 1);
-        let now = [
-            "-p",
-            "profile.yaml",
-            "--write",
-            "--now",
-            "2026-11-27T00:00:00Z",
-        ];
-        let ran = dir.run(&[&["retire"], entry_args, &now].concat());
+        let now = ["-p", "profile.yaml", "--now", "2026-11-27T00:00:00Z"];
+        let retire = |flags: &[&str]| dir.run(&[&["retire"], entry_args, &now, flags].concat());
+        let plan: Value = serde_json::from_str(&retire(&["-f", "json"]).stdout).unwrap();
+        // An editor offers the edit even if the profile already has errors.
+        let ran = match plan["edit"]["errors"] == json!([]) {
+            true => retire(&["--write", "--force"]),
+            false => retire(&["--write"]),
+        };
         let retired = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
         let action = titled(&all, "deprecate ");
         assert_eq!(
