@@ -7,13 +7,14 @@ use crate::analysis::manifest_gaps::ManifestGaps;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Gates;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::gardener::apply::FieldOverlay;
 use crate::gardener::maintenance::{Cluster, SimulatedWindow};
 use crate::gardener::shoot::validation::plan_cleanup;
 use crate::gardener::shoot::{
     AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
-    ProfileCatalog, Rejection, RejectionCause, SubmittedShoot, decide_admission,
+    ProfileCatalog, Rejection, RejectionCause, SubmittedShoot, TypeName, decide_admission,
 };
 
 /// Builds the lookup that the provider's webhook uses, unless the provider is not supported or its
@@ -57,6 +58,19 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog);
         // The update can withdraw the operation, and no profile causes such an error.
         rejections.retain(|rejection| !is_operation(rejection));
+        // A template may stand for a type that the profile lists.
+        let is_unreadable = |pool: usize| {
+            let machine = FieldPath::from("spec.provider.workers")
+                .index(pool)
+                .field("machine");
+            item.unread.hides(&machine.field("type"))
+        };
+        rejections.retain(|rejection| {
+            !matches!(
+                rejection.cause,
+                RejectionCause::UnknownType(TypeName::Machine(_))
+            ) || !rejection.pool.is_some_and(is_unreadable)
+        });
         rejections
     }
 
