@@ -8,6 +8,7 @@ use crate::analysis::landscape::export::{
     HEAD_BYTES, decode_head, is_compressed_export, is_export,
 };
 use crate::base::model::cursor::Spanned;
+use crate::base::sort::StableSort as _;
 use crate::cli::flags::StoredArgs;
 use crate::cli::inputs::find_files;
 use crate::cli::paths::normalize_path;
@@ -129,7 +130,8 @@ impl ExportPlan {
             self.paths.extend(paths.map(|path| normalize_path(&path)));
         }
         self.requests.push(request);
-        self.requests.sort_by_key(|request| request.precedence);
+        self.requests
+            .stable_sort_by_key(|request| request.precedence);
     }
 
     /// Moves the exports above `min_size` from the `arguments` to the plan.

@@ -1,6 +1,7 @@
 //! Orders stored objects by name, so that it does not matter how an export is split across files.
 
 use super::{DecodedObject, Landscape};
+use crate::base::sort::StableSort as _;
 
 impl Landscape<'_> {
     /// Sorts the stored objects of each kind among themselves. Manifests keep their positions.
@@ -13,7 +14,7 @@ impl Landscape<'_> {
             slots.retain(|index| self.items[*index].source.is_stored());
             // `sources[n]` is the slot whose object belongs in slot `n`.
             let mut sources: Vec<usize> = (0..slots.len()).collect();
-            sources.sort_by_key(|slot| key(&self.items[slots[*slot]]));
+            sources.stable_sort_by_key(|slot| key(&self.items[slots[*slot]]));
             for start in 0..slots.len() {
                 let mut slot = start;
                 while sources[slot] != start {

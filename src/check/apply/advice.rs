@@ -1,6 +1,6 @@
 //! Works out how a change can be made to apply, by trying alternatives on copies of the store.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -46,7 +46,7 @@ fn set_help(findings: &mut [Finding], help: &str) {
 /// rejected only because of those objects.
 pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
     let rejected = results.iter().filter(|result| result.is_rejected());
-    let kinds: BTreeSet<_> = rejected.map(|result| result.request.kind()).collect();
+    let kinds: HashSet<_> = rejected.map(|result| result.request.kind()).collect();
     if kinds.len() < 2 {
         return;
     }

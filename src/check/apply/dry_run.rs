@@ -6,6 +6,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
+use crate::base::sort::StableSort as _;
 use crate::check::apply::admission::{find_rejection, is_rejection};
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::passes::AppliedObject;
@@ -18,7 +19,7 @@ pub(super) fn require_dry_run<'a>(results: &mut [AppliedObject<'a>], before: &St
         .iter_mut()
         .filter(|result| result.status == ApplyStatus::Stored)
         .collect();
-    changed.sort_by_key(|result| result.request.kind());
+    changed.stable_sort_by_key(|result| result.request.kind());
     let requests: Vec<_> = changed.iter().map(|result| result.request).collect();
     let responses = dry_run_all(before, &requests);
     if !responses.iter().any(is_failure) {

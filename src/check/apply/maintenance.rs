@@ -1,6 +1,6 @@
 //! Applies the forecast of the next maintenance window to stored Shoots.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
@@ -69,7 +69,7 @@ impl Store<'_> {
             let now = self.settings.now;
             let planners = lint::build_planners(&matchers, now);
             let catalogs = lint::build_catalogs(&matchers, now);
-            let mut forecasters = BTreeMap::new();
+            let mut forecasters = HashMap::new();
             for (index, (profile, _)) in &matchers {
                 if let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index)) {
                     let forecaster =

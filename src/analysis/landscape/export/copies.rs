@@ -11,6 +11,7 @@ use super::{Export, ExportFile, ExportWarning, ExportedObject, StoredObject};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::sort::StableSort as _;
 use crate::base::yaml::{self, NodeId, NodeValue, Tree};
 
 /// What tells the copies of an object apart. The fields are in order of preference for a copy.
@@ -222,7 +223,7 @@ pub(crate) fn merge_files(
         );
     }
     // The newest copy comes first. Of equal ones that is the last by name, as for dated files.
-    copies.sort_by(|a, b| {
+    copies.stable_sort_by(|a, b| {
         let rank = |copy: &ObjectCopy| (copy.object.state, names[copy.file], copy.object.line);
         let by_name = a.object.sort_key().cmp(&b.object.sort_key());
         by_name.then_with(|| rank(b).cmp(&rank(a)))

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use crate::base::model::cursor::Cursor;
+use crate::base::sort::StableSort as _;
 use crate::base::yaml::{NodeId, YamlDocument};
 use crate::gardener::apply::LAST_APPLIED;
 
@@ -71,6 +72,6 @@ pub(super) fn find_unused_fields(
     if !is_rotating(Cursor::new(tree, text, root)) {
         ranges.extend(find(ROTATION));
     }
-    ranges.sort_by_key(|range| range.start);
+    ranges.stable_sort_by_key(|range| range.start);
     ranges
 }

@@ -6,6 +6,7 @@ use crate::analysis::landscape::export::{ExportedObject, is_export};
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::deployment::{ExportSummary, OwnedObjectKey};
 use crate::base::model::object::ObjectKind;
+use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
 use crate::cli::exports::Precedence;
 use crate::cli::runner::{CommandSubject, LoadedInputs};
@@ -161,7 +162,7 @@ impl ManifestIndex {
         let inline = self.exports.iter();
         let inline = inline.map(|export| (Precedence::OtherArgument, export));
         let mut ordered: Vec<_> = exports.iter().copied().chain(inline).collect();
-        ordered.sort_by_key(|(precedence, _)| *precedence);
+        ordered.stable_sort_by_key(|(precedence, _)| *precedence);
         for (precedence, export) in ordered {
             let mut summary = ExportSummary::new(&export.name, export.namespaces.clone());
             for ExportedObject { key, identity } in &export.objects {

@@ -1,6 +1,6 @@
 //! Selects the Shoots whose nodes a change can affect, and compares their states.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
@@ -172,7 +172,7 @@ fn find_changed_shoots<'a>(
 /// The stored Shoot decides which pools a deletion removes, and whether it is confirmed.
 fn use_exports_of_deleted<'a>(candidates: &mut [Candidate<'a>], exports: &'a [DecodedObject<'a>]) {
     let deleted = candidates.iter_mut().filter(|shoot| shoot.new.is_none());
-    let mut deleted: BTreeMap<_, _> = deleted
+    let mut deleted: HashMap<_, _> = deleted
         .filter_map(|shoot| Some((shoot.item.key(), shoot.old.as_mut()?)))
         .collect();
     for export in exports {
