@@ -135,7 +135,7 @@ pub(super) fn find_files(
     }
 }
 
-const GIT_FILES: [&str; 4] = [".git", ".gitattributes", ".gitignore", ".gitkeep"];
+const GIT_FILES: [&str; 5] = [".git", ".gitattributes", ".gitignore", ".gitkeep", ".keep"];
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
     load it with `file()` or `templatefile()`, and pass that file to cpcap";
 

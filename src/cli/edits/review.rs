@@ -31,7 +31,7 @@ impl EditCommand {
         if let Some((completed, remaining)) = edits.completed.as_ref().map(check) {
             obstacle = remaining;
             match obstacle {
-                None => review.blame_blank_references(),
+                None => review.blame_blank_references(completed),
                 Some(_) if self.force => {}
                 Some(_) => review = completed,
             }

@@ -46,10 +46,11 @@ impl EditReview {
             fails,
             headline: match fails {
                 true => describe_failure("`cpcap check` would fail", summary),
-                false if is_partial => {
-                    describe_pass("For the named files, `cpcap check` would pass", summary)
-                }
-                false => describe_pass("`cpcap check` would pass", summary),
+                false if is_partial => describe_pass(
+                    "For this edit of the named files, `cpcap check` would pass",
+                    summary,
+                ),
+                false => describe_pass("For this edit, `cpcap check` would pass", summary),
             },
             accept_entries: match summary.count(Category::Error) {
                 0 => propose_accept_entries(assessment, reason),
@@ -60,10 +61,11 @@ impl EditReview {
     }
 
     /// Leaves out the errors, for an edit whose blank image references are listed separately.
-    pub(crate) fn blame_blank_references(&mut self) {
+    /// `completed` is the review of the edit with references.
+    pub(crate) fn blame_blank_references(&mut self, completed: Self) {
         let entries = &mut self.report.entries;
         entries.retain(|entry| entry.section != Category::Error);
-        self.accept_entries.clear();
+        self.accept_entries = completed.accept_entries;
         if self.fails {
             "`cpcap check` would fail while the image references are blank"
                 .clone_into(&mut self.headline);

@@ -391,7 +391,7 @@ fn binary_data_is_refused_with_its_cause() {
         (b"PK\x03\x04", "it is a ZIP archive; unpack it first"),
         (
             &mixed,
-            "line 4 is binary data, or in another encoding than the start of the file",
+            "line 4 is binary data or in an unexpected encoding; save the export as UTF-8",
         ),
         (
             b"\x1b[33mapiVersion\x1b[0m: v1\n",

@@ -65,6 +65,21 @@ fn kubectl_only_gets_the_three_kinds() {
 }
 
 #[test]
+fn an_error_on_the_line_of_a_prompt_is_recognized() {
+    let error = "Error from server (Forbidden): cannot list shoots in the namespace garden-a";
+    for script in [
+        format!("echo 'Code: {error}' >&2; exit 1"),
+        format!("printf 'Code: ' >&2; /bin/sleep 0.1; echo '{error}' >&2; exit 1"),
+    ] {
+        let (ran, _) = run_with_script(&script, &["uses", "--namespace=garden-a"]);
+        assert_eq!(
+            ran.stderr,
+            format!("kubectl: Code: \ncpcap: --live: kubectl failed: {error}\n")
+        );
+    }
+}
+
+#[test]
 fn a_failure_of_kubectl_is_an_error() {
     for (script, message) in [
         (

@@ -83,8 +83,7 @@ impl ExportError {
     pub(crate) fn suggests_other_content(&self) -> bool {
         matches!(
             self,
-            Self::Empty
-                | Self::Binary { .. }
+            Self::Binary { .. }
                 | Self::ColorCodes { .. }
                 | Self::WebPage
                 | Self::Syntax(_)
@@ -110,7 +109,7 @@ impl fmt::Display for ExportError {
             ),
             Self::Binary { line } => write!(
                 f,
-                "line {line} is binary data, or in another encoding than the start of the file"
+                "line {line} is binary data or in an unexpected encoding; save the export as UTF-8"
             ),
             Self::ColorCodes { line } => write!(
                 f,

@@ -68,10 +68,14 @@ impl fmt::Display for LiveError {
                 ProcessError::Failed(message) if message.is_empty() && *has_shown_text => {
                     f.write_str("kubectl failed with the message above")
                 }
-                _ if self.is_forbidden() => write!(
-                    f,
-                    "kubectl {error}; select what you may list with --namespace"
-                ),
+                ProcessError::Failed(message)
+                    if self.is_forbidden() && !message.contains("in the namespace") =>
+                {
+                    write!(
+                        f,
+                        "kubectl {error}; select what you may list with --namespace"
+                    )
+                }
                 _ => write!(f, "kubectl {error}"),
             },
             Self::NoCredentials => f.write_str(

@@ -20,7 +20,7 @@ pub(super) use identity::NamedPaths;
 
 use identity::ManifestIndex;
 use source::ExportSource;
-use unnamed::verify_unnamed_exports;
+use unnamed::{reject_failure_status, verify_unnamed_exports};
 
 /// The command that writes an export.
 const EXPORT_COMMAND: &str = "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml";
@@ -33,6 +33,9 @@ pub(super) fn load_stored_objects(
     named: NamedPaths,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
+    for loaded in landscapes.iter().filter(|_| command.needs_shoots) {
+        reject_failure_status(loaded, command.validates_files)?;
+    }
     let requests = &reader.exports().requests;
     let finds_export =
         || !command.validates_files && landscapes.iter().any(ManifestIndex::finds_export);

@@ -8,6 +8,7 @@ use crate::output::runner_commands::escape_runner_commands;
 
 /// The number of bytes of error messages that are held back. Further ones are shown at once.
 const MAX_HELD_BYTES: usize = 8 << 10;
+const SERVER_ERROR: &[u8] = b"Error from server (";
 
 /// Passes text on at once, even without a line break. Only error messages are held back, because
 /// cpcap either recovers from them or quotes them.
@@ -41,20 +42,30 @@ impl<'a> StderrRelay<'a> {
 
     pub(super) fn push(&mut self, bytes: &[u8]) {
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
-            self.pending.extend_from_slice(piece);
-            let may_be_error = !self.is_line_open
-                && self.errors.len() + self.pending.len() <= MAX_HELD_BYTES
-                && KUBECTL_ERRORS
-                    .iter()
-                    .map(|start| start.as_bytes())
-                    .any(|start| {
-                        self.pending.starts_with(start) || start.starts_with(&self.pending)
-                    });
-            if !may_be_error {
-                self.show_pending();
-            } else if piece.ends_with(b"\n") {
-                self.hold_pending();
+            // An error follows on the same line if the answer to a prompt is not echoed.
+            match memchr::memmem::find(piece, SERVER_ERROR) {
+                Some(start) if start > 0 || self.is_line_open => {
+                    self.push_piece(&[&piece[..start], b"\n"].concat());
+                    self.push_piece(&piece[start..]);
+                }
+                _ => self.push_piece(piece),
             }
+        }
+    }
+
+    /// Takes a line, or a part of one.
+    fn push_piece(&mut self, piece: &[u8]) {
+        self.pending.extend_from_slice(piece);
+        let may_be_error = !self.is_line_open
+            && self.errors.len() + self.pending.len() <= MAX_HELD_BYTES
+            && KUBECTL_ERRORS
+                .iter()
+                .map(|start| start.as_bytes())
+                .any(|start| self.pending.starts_with(start) || start.starts_with(&self.pending));
+        if !may_be_error {
+            self.show_pending();
+        } else if piece.ends_with(b"\n") {
+            self.hold_pending();
         }
     }
 

@@ -238,9 +238,12 @@ impl<'r> ExportSource<'r> {
             Err(ExportError::Io(error)) => describe_io_error(&error),
             Err(error) => error.to_string(),
         };
-        let message = format!("cannot use the export {}: {reason}", label.name);
-        Err(CliError::input(message))
+        Err(unusable_export(&label.name, &reason))
     }
+}
+
+pub(super) fn unusable_export(name: &str, reason: &str) -> CliError {
+    CliError::input(format!("cannot use the export {name}: {reason}"))
 }
 
 /// Expands directories and globs. The result does not depend on the order of the requests.

@@ -1,10 +1,33 @@
 //! Checks the exports among a command's ordinary input files, which are read like manifests.
 
+use super::source::unusable_export;
 use crate::analysis::landscape::export::{ExportError, ExportReader, KnownRevisions, is_export};
+use crate::cli::CliResult;
 use crate::cli::runner::LoadedInputs;
-use crate::cli::{CliError, CliResult};
 
-/// Fails if such a file is incomplete, or has a copy of an object that an outdated one would hide.
+/// Fails if a file has a failure `Status` in place of objects. Files that the command validates are
+/// exempt, because it accounts for each of their documents.
+pub(super) fn reject_failure_status(
+    loaded: &LoadedInputs<'_>,
+    validates_files: bool,
+) -> CliResult<()> {
+    let primary = loaded.primary.iter().filter(|_| !validates_files);
+    for input in primary.chain(&loaded.context) {
+        let source = loaded.sources.get(input.file);
+        let mut text = source.text().as_bytes();
+        if memchr::memmem::find(text, b"Failure").is_none() {
+            continue;
+        }
+        let mut observe = |_, _| Ok(());
+        let result = ExportReader::new(&|_| false, &mut observe).append(&mut text);
+        if let Err(error @ ExportError::Status { .. }) = result {
+            return Err(unusable_export(source.name(), &error.to_string()));
+        }
+    }
+    Ok(())
+}
+
+/// Fails if an export is incomplete, or has a copy of an object that an outdated one would hide.
 /// `preferred` has the objects of the exports that take precedence.
 pub(super) fn verify_unnamed_exports(
     loaded: &LoadedInputs<'_>,
@@ -26,16 +49,13 @@ pub(super) fn verify_unnamed_exports(
                 ),
                 None => continue,
             },
-            Err(
-                error @ (ExportError::Kubectl(_)
-                | ExportError::Status { .. }
-                | ExportError::Paginated { .. }),
-            ) => error.to_string(),
+            Err(error @ (ExportError::Kubectl(_) | ExportError::Paginated { .. })) => {
+                error.to_string()
+            }
             // Other problems are reported as for any manifest.
             Err(_) => continue,
         };
-        let message = format!("cannot use the export {name}: {reason}");
-        return Err(CliError::input(message));
+        return Err(unusable_export(name, &reason));
     }
     Ok(())
 }
