@@ -24,8 +24,7 @@ pub(crate) fn build_image_lookup<'a>(
 ) -> Option<ImageLookupCache<'a, 'a>> {
     let artifacts = profile.artifacts.as_ref()?;
     let is_usable = artifacts.is_there
-        && profile.unread(&["spec.providerConfig"]).is_none()
-        && artifacts.undecodable.is_none()
+        && profile.has_readable_provider_config()
         && artifacts.provider.lookup.is_known();
     is_usable.then(|| ImageLookupCache::new(artifacts.catalog(&profile.profile)))
 }

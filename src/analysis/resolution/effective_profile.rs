@@ -251,6 +251,13 @@ impl<'a> EffectiveProfile<'a> {
         first_unreadable(self.item).or_else(|| first_unreadable(self.parent?))
     }
 
+    /// Whether everything in `providerConfig` is known. That includes a profile without one.
+    pub(crate) fn has_readable_provider_config(&self) -> bool {
+        let mut artifacts = self.artifacts.iter();
+        self.unread(&["spec.providerConfig"]).is_none()
+            && artifacts.all(|artifacts| artifacts.undecodable.is_none())
+    }
+
     /// The first of `paths` that is unreadable or may be truncated in the profile or its parent.
     #[must_use]
     pub fn unsettled(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {

@@ -71,7 +71,10 @@ impl Store<'_> {
             let catalogs = lint::build_catalogs(&matchers, now);
             let mut forecasters = HashMap::new();
             for (index, (profile, _)) in &matchers {
-                if let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index)) {
+                // Whether the provider's webhook accepts a window depends on `providerConfig`.
+                if profile.has_readable_provider_config()
+                    && let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index))
+                {
                     let forecaster =
                         Forecaster::new(profile, plans.maintenance(), catalog, (now, now));
                     forecasters.insert(*index, forecaster);
