@@ -711,7 +711,7 @@ fn damaged_files_lose_no_content() {
         for damaged in [cut, flipped] {
             let damaged = String::from_utf8_lossy(&damaged).into_owned();
             for command in [&add[..], &retire] {
-                let more = ["-p", "-", "--now", NOW, "--write"];
+                let more = ["-p", "-", "--now", NOW, "--write", "--force"];
                 let ran = Dir::new().run_with(&[command, &more].concat(), &damaged, &[]);
                 if ran.stdout.is_empty() {
                     assert_ne!(i32::from(ran.exit.code()), 0, "{at}: {}", ran.stderr);
