@@ -61,13 +61,14 @@ pub use self::compare_naturally as natural;
 #[cfg(test)]
 mod tests {
     use super::compare_naturally;
+    use crate::base::sort::StableSort as _;
 
     #[test]
     fn numbers_count_as_numbers() {
         let mut names = [
             "s10", "s9", "s", "s9a", "s09", "a-2-b", "a-10-a", "s10.2", "s10.10", "ä1", "",
         ];
-        names.sort_by(|a, b| compare_naturally(a, b));
+        names.stable_sort_by(|a, b| compare_naturally(a, b));
         assert_eq!(
             names,
             [

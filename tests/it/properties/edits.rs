@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::forecasts::{IMAGES, KUBERNETES, NOW, TYPES, generate_profile, generate_shoot, pick};
 
+use crate::common::recorded::all_cases;
 use crate::common::{Dir, Ran, git};
 
 const POLICIES: [&str; 4] = [
@@ -118,10 +119,7 @@ fn extract_risks(output: &str) -> String {
 
 #[test]
 fn check_reports_the_risks_that_an_edit_printed() {
-    let seeds = match std::env::var_os("CPCAP_ALL_CASES") {
-        Some(_) => 300,
-        None => 25,
-    };
+    let seeds = if all_cases() { 300 } else { 25 };
     let mut counts = BTreeMap::<&str, u64>::new();
     for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);

@@ -7,6 +7,7 @@ use fastrand::Rng;
 use regex::Regex;
 use serde_json::{Value, json};
 
+use crate::common::recorded::all_cases;
 use crate::common::{Dir, git, root};
 
 const COMMANDS: [&str; 5] = [
@@ -134,7 +135,8 @@ fn run_commands(dir: &Dir, export: &str) -> Vec<String> {
 #[test]
 fn shuffling_and_splitting_an_export_changes_no_output() {
     let (dir, mut distinct) = (create_repository(), BTreeSet::new());
-    for seed in 0..10 {
+    let seeds = if all_cases() { 10 } else { 3 };
+    for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
         let mut objects: Vec<_> = (0..12).map(|number| generate_shoot(rng, number)).collect();
         let export = format!("live{seed}/all");
@@ -155,5 +157,5 @@ fn shuffling_and_splitting_an_export_changes_no_output() {
         distinct.extend(expected);
     }
     // The outputs depend on the generated Shoots.
-    assert!(distinct.len() >= 40, "{distinct:#?}");
+    assert!(distinct.len() as u64 >= 4 * seeds, "{distinct:#?}");
 }

@@ -240,7 +240,7 @@ fn the_plan_matches_maintenance_on_each_date() {
         let plan = json(&retire(&[with_notice, &["-f", "json"]].concat()));
         let edited = plan["edit"]["accepted"] == true;
         if edited {
-            retire(&[with_notice, &["--write"]].concat());
+            retire(&[with_notice, &["--write", "--force"]].concat());
         } else if !plan["edit"].is_null() {
             continue;
         }
