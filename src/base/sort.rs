@@ -34,8 +34,9 @@ fn sort_indexes(length: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering
     order
 }
 
-/// Follows each cycle of the permutation, marking finished positions with their own index.
-fn apply_order(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+/// Calls `swap` until each position `n` holds the element that was at `order[n]`.
+pub(crate) fn apply_order(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+    // Follow each cycle, and mark finished positions with their own index.
     for start in 0..order.len() {
         let mut position = start;
         loop {

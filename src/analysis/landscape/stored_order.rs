@@ -1,7 +1,7 @@
 //! Orders stored objects by name, so that it does not matter how an export is split across files.
 
 use super::{DecodedObject, Landscape};
-use crate::base::sort::StableSort as _;
+use crate::base::sort::{StableSort as _, apply_order};
 
 impl Landscape<'_> {
     /// Sorts the stored objects of each kind among themselves. Manifests keep their positions.
@@ -15,15 +15,9 @@ impl Landscape<'_> {
             // `sources[n]` is the slot whose object belongs in slot `n`.
             let mut sources: Vec<usize> = (0..slots.len()).collect();
             sources.stable_sort_by_key(|slot| key(&self.items[slots[*slot]]));
-            for start in 0..slots.len() {
-                let mut slot = start;
-                while sources[slot] != start {
-                    let source = std::mem::replace(&mut sources[slot], slot);
-                    self.items.swap(slots[slot], slots[source]);
-                    slot = source;
-                }
-                sources[slot] = slot;
-            }
+            apply_order(sources, &mut |left, right| {
+                self.items.swap(slots[left], slots[right]);
+            });
         }
     }
 }
