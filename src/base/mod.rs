@@ -2,6 +2,7 @@
 
 mod calendar;
 pub mod config;
+pub(crate) mod coverage;
 pub mod deployment;
 pub(crate) mod encoding;
 pub mod finding;

@@ -5,7 +5,7 @@ use crate::analysis::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
 use crate::ops::diff::{
-    ChangedObject, Comparison, Diff, NO_SHOOTS, NodePlan, ObjectDetails, UnanalyzedField,
+    ChangedObject, Comparison, Diff, FieldEdit, NO_SHOOTS, NodePlan, ObjectDetails,
 };
 
 impl<'a> Comparison<'a> {
@@ -41,7 +41,7 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
         Some(label) => Some(rebuild_risk(change, label)),
         None => find_potential_risk(change).filter(|_| lacks_shoots),
     });
-    let unanalyzed = object.not_judged.iter().map(|path| UnanalyzedField {
+    let unanalyzed = object.not_judged.iter().map(|path| FieldEdit {
         section: path.clone(),
         path: path.clone(),
         place: object.item.name_at(),

@@ -1,7 +1,6 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
 pub mod context_overlap;
-pub(crate) mod coverage;
 mod derived;
 pub mod duplicate_keys;
 pub mod duplicates;
@@ -14,6 +13,7 @@ pub mod pairing;
 pub mod rejected_fields;
 mod selection;
 pub mod separators;
+pub(crate) mod shoot_counts;
 mod stored_order;
 mod templates;
 pub mod unreadable_fields;

@@ -8,7 +8,7 @@ mod stored;
 use std::collections::HashSet;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
@@ -132,7 +132,7 @@ pub(super) struct LoadedInputs<'a> {
     /// The paths that could not be read. [`run`] reports them.
     pub failures: Vec<UnreadablePath>,
     /// The number of Shoots and their origin, if there are exports.
-    coverage: Option<Coverage>,
+    coverage: Option<ShootCounts>,
     /// Whether the arguments name only some of the manifests in the working directory.
     pub is_partial: bool,
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
@@ -194,7 +194,7 @@ impl LoadedInputs<'_> {
     fn report_coverage(&self, request: &InputRequest<'_>, io: &mut Io<'_>) {
         let in_manifests = || {
             let count = request.notes_missing_export.then(|| self.count_shoots())?;
-            Some(Coverage::new(&self.sources, count))
+            Some(ShootCounts::new(&self.sources, count))
         };
         let Some(coverage) = self.coverage.clone().or_else(in_manifests) else {
             return;

@@ -4,6 +4,7 @@
 //! [`ExitPolicy`].
 
 mod causes;
+mod coverage;
 mod nodes;
 mod policy;
 mod risk_index;
@@ -16,16 +17,18 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::impact::{Change, ImpactKind};
+use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
+use crate::base::source::{Place, Sources};
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
-    ChangeState, ComparedObject, Comparison, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
-    OpenQuestion, OpenReason, UnanalyzedField,
+    ChangeState, ComparedObject, Comparison, FieldEdit, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
+    OpenQuestion, OpenReason,
 };
 
 pub(crate) use causes::{CauseId, RiskEffect};
+pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
@@ -44,6 +47,14 @@ pub(crate) enum Category {
     Denied,
     /// Part of the change could not be checked.
     Unknown,
+    /// Part of the change was not checked, which only rules out a green verdict.
+    #[serde(rename = "unknown")]
+    #[schemars(skip)]
+    Gap,
+    /// An error that the base already has, and that keeps this change from being deployed.
+    #[serde(rename = "existing")]
+    #[schemars(skip)]
+    Blocker,
     /// A change to the configuration file or the baseline.
     Policy,
     /// A risk that the policy accepts.
@@ -100,12 +111,13 @@ pub(crate) enum ItemContent<'a> {
     Change(ComparedObject<'a>, &'a Change<'a>),
     /// An object that is added, removed or renamed, or whose modification has no other item.
     Object(ComparedObject<'a>),
-    Field(ComparedObject<'a>, &'a UnanalyzedField),
+    Field(ComparedObject<'a>, &'a FieldEdit),
 }
 
 impl<'a> Assessment<'a> {
     pub(crate) fn new(
         comparison: &'a Comparison<'a>,
+        sources: &Sources,
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
     ) -> Self {
@@ -132,6 +144,7 @@ impl<'a> Assessment<'a> {
         // The risks of a profile without Shoots take the place of its note.
         for note in diff.notes.iter().filter(|note| note.rule != NO_SHOOTS) {
             let category = match rules::find(note.rule).map(|rule| &rule.check) {
+                _ if CoverageGap::from_code(note.rule).is_some() => Category::Gap,
                 Some(RuleCheck::Apply) => Category::Advice,
                 _ => Category::Note,
             };
@@ -139,6 +152,7 @@ impl<'a> Assessment<'a> {
         }
         assessment.add_objects();
         assessment.add_risks_and_changes();
+        assessment.summary.coverage = Some(Coverage::from_items(&assessment.items, sources));
         assessment
     }
 
@@ -165,6 +179,7 @@ impl<'a> Assessment<'a> {
         let is_allowed = match content {
             ItemContent::Finding(finding) => {
                 allowed.profiles && MISSING_PROFILE_RULES.contains(&finding.rule)
+                    || allowed.shoots && finding.rule == PARTIAL_FLEET
             }
             ItemContent::Question(question) => match question.why {
                 OpenReason::MissingProfiles(_) => allowed.profiles,
@@ -218,11 +233,17 @@ impl<'a> Assessment<'a> {
                 }
             }
             let details = object.details;
+            if !rejected.contains(subject) {
+                for field in &details.other_edits {
+                    self.add(Category::Routine, ItemContent::Field(object, field));
+                }
+            }
             if object.state == ChangeState::Renamed {
                 self.add(Category::Advice, ItemContent::Object(object));
             } else if details.changes.is_empty()
                 && details.risks.is_empty()
                 && details.unanalyzed.is_empty()
+                && details.other_edits.is_empty()
                 && !details.affects_nodes
                 && !(object.state == ChangeState::Changed && rejected.contains(subject))
             {

@@ -2,8 +2,11 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::{AssessedRisk, Category, ExitPolicy, RiskDecision};
+use super::{
+    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, RecordedGap, RiskDecision,
+};
 use crate::base::config::risk::RiskKind;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -15,8 +18,9 @@ use crate::ops::diff::{ChangeState, ChangedObject, Diff, NodeTotals, OpenReason}
 /// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
-    Passed,
-    /// Nothing fails, but a reviewer should look at something, such as an accepted risk.
+    /// Everything that changed was seen and understood, and no running Shoot is disturbed.
+    Passed(CompleteCoverage),
+    /// Nothing fails, but something happens to running Shoots or was not checked.
     Risky,
     /// Something could not be checked, which the policy allows.
     Unknown,
@@ -42,6 +46,8 @@ pub(crate) enum SideEffect {
 pub(crate) struct Summary {
     /// The number of items by category, and by whether they fail the command.
     counts: BTreeMap<(Category, bool), usize>,
+    /// `None` until a landscape has been assessed.
+    pub(super) coverage: Option<Coverage>,
     /// Whether the input could not be read or paired, which is a failure of the command itself.
     is_unusable: bool,
     /// Whether a file could not be read at all.
@@ -99,8 +105,28 @@ impl Summary {
         }
     }
 
-    /// Counts an item. One that belongs to no landscape is added here directly.
-    pub(crate) fn record(&mut self, category: Category, fails: bool) {
+    /// Counts a change to `file`, which configures the check and belongs to no landscape.
+    pub(crate) fn record_policy_change(&mut self, file: &str) {
+        self.record(Category::Policy, false);
+        if let Some(coverage) = &mut self.coverage {
+            coverage.extend([RecordedGap {
+                kind: CoverageGap::ChangedPolicy,
+                subject: file.to_owned(),
+                fails: false,
+            }]);
+        }
+    }
+
+    /// What was not checked, most important first.
+    pub(crate) fn gaps(&self) -> &[RecordedGap] {
+        self.coverage.as_ref().map_or(&[], Coverage::gaps)
+    }
+
+    pub(crate) fn complete_coverage(&self) -> Option<CompleteCoverage> {
+        self.coverage.as_ref()?.complete()
+    }
+
+    pub(super) fn record(&mut self, category: Category, fails: bool) {
         *self.counts.entry((category, fails)).or_default() += 1;
     }
 
@@ -125,6 +151,10 @@ impl Summary {
     pub(crate) fn merge(&mut self, other: &Self) {
         for (key, count) in &other.counts {
             *self.counts.entry(*key).or_default() += count;
+        }
+        match &mut self.coverage {
+            Some(coverage) => coverage.extend(other.gaps().iter().cloned()),
+            None => self.coverage.clone_from(&other.coverage),
         }
         self.is_unusable |= other.is_unusable;
         self.has_unread_input |= other.has_unread_input;
@@ -153,7 +183,6 @@ impl Summary {
     }
 
     pub(crate) fn verdict(&self) -> Verdict {
-        let caveats = [Category::Risk, Category::Accepted, Category::Policy];
         if self.failing(Category::Error) > 0 || self.rejects_blocked && self.blocked_shoots > 0 {
             Verdict::Rejected
         } else if self.failing(Category::Risk) + self.failing(Category::Denied) > 0 {
@@ -162,21 +191,25 @@ impl Summary {
             Verdict::Incomplete
         } else if self.count(Category::Unknown) > 0 {
             Verdict::Unknown
-        } else if caveats.into_iter().any(|category| self.count(category) > 0)
+        } else {
+            let coverage = self.complete_coverage().filter(|_| !self.needs_attention());
+            coverage.map_or(Verdict::Risky, Verdict::Passed)
+        }
+    }
+
+    /// Whether something happens to running Shoots, or stands in the way of the deployment.
+    fn needs_attention(&self) -> bool {
+        let caveats = [Category::Risk, Category::Accepted, Category::Blocker];
+        caveats.into_iter().any(|category| self.count(category) > 0)
             || self.removed_shoots > 0
             || self.nodes.is_disruptive()
             || self.side_effect.is_some()
-        {
-            Verdict::Risky
-        } else {
-            Verdict::Passed
-        }
     }
 
     pub(crate) fn exit_code(&self) -> u8 {
         match self.verdict() {
             _ if self.is_unusable => 2,
-            Verdict::Passed | Verdict::Risky | Verdict::Unknown => 0,
+            Verdict::Passed(_) | Verdict::Risky | Verdict::Unknown => 0,
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => 1,
         }
     }

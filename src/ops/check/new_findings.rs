@@ -109,9 +109,10 @@ impl LintComparison {
     pub(crate) fn assess<'a>(
         self,
         comparison: &'a Comparison<'a>,
+        sources: &Sources,
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
-        let mut assessment = Assessment::new(comparison, policy, ExitPolicy::Gate);
+        let mut assessment = Assessment::new(comparison, sources, policy, ExitPolicy::Gate);
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);
         assessment.add_findings(Category::Existing, self.existing);

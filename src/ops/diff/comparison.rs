@@ -3,11 +3,11 @@
 use std::ops::Deref;
 
 use crate::analysis::impact::{Change, ShootRisk};
-use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
-use crate::ops::diff::unanalyzed::UnanalyzedField;
+use crate::ops::diff::field_edits::FieldEdit;
 use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 
 /// The result of comparing two revisions.
@@ -17,7 +17,7 @@ pub(crate) struct Comparison<'a> {
     /// One entry for each of `diff.objects`.
     pub details: Vec<ObjectDetails<'a>>,
     /// The Shoots of the new revision. Unknown if a caller of the library has only the `diff`.
-    pub coverage: Option<Coverage>,
+    pub coverage: Option<ShootCounts>,
     pub nodes: NodePlan<'a>,
 }
 
@@ -31,7 +31,10 @@ pub(crate) struct ObjectDetails<'a> {
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
     /// the question that it raises unless the policy accepts it.
     pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
-    pub unanalyzed: Vec<UnanalyzedField>,
+    /// The edited fields whose effect is not analyzed.
+    pub unanalyzed: Vec<FieldEdit>,
+    /// The other edited fields that neither a change nor the node plan describes.
+    pub other_edits: Vec<FieldEdit>,
     /// Whether the node plan has an entry for the modification of this object.
     pub affects_nodes: bool,
 }
@@ -57,7 +60,11 @@ impl<'a> Comparison<'a> {
             let changes = details.changes.iter_mut();
             let changes = changes.flat_map(|change| change.old.iter_mut().chain(&mut change.new));
             let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
-            let fields = details.unanalyzed.iter_mut().map(|field| &mut field.place);
+            let fields = details
+                .unanalyzed
+                .iter_mut()
+                .chain(&mut details.other_edits);
+            let fields = fields.map(|field| &mut field.place);
             changes.chain(risks).chain(fields).for_each(&mut trace);
         }
     }

@@ -4,6 +4,7 @@
 
 mod changed;
 mod comparison;
+mod field_edits;
 mod findings;
 mod inherited;
 mod missing_profiles;
@@ -17,14 +18,13 @@ mod rendering;
 mod shadows;
 mod shoots;
 mod stored_shoots;
-mod unanalyzed;
 mod unreadable;
 mod unreadable_values;
 
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
@@ -34,13 +34,13 @@ use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use field_edits::FieldEdit;
 pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
 };
 pub use question::{OpenQuestion, OpenReason};
-pub(crate) use unanalyzed::UnanalyzedField;
 
 use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
@@ -257,7 +257,7 @@ pub(crate) fn compare_revisions<T>(
     let known_shoots = items.filter(|item| item.object.kind == ObjectKind::Shoot);
     let mut comparison = Comparison {
         diff,
-        coverage: Some(Coverage::new(sources, known_shoots.count())),
+        coverage: Some(ShootCounts::new(sources, known_shoots.count())),
         details,
         nodes,
     };

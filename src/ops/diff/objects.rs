@@ -24,11 +24,11 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
+use crate::ops::diff::field_edits::add_field_edits;
 use crate::ops::diff::inherited::{self, compare_names};
 use crate::ops::diff::question::OpenQuestion;
 use crate::ops::diff::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
-use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
 use crate::ops::diff::unreadable::HiddenObjects;
 
 /// The old and the new revision of an object. Either may be absent.
@@ -366,7 +366,7 @@ fn compare_object<'m>(
         (details.changes, details.risks) =
             impact::profile_changes(&old, &new, &job.edits, &job.users, now);
         details.orphan_risks = find_orphan_risks(job, [&old, &new], now);
-        details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
+        add_field_edits(&mut details, [before.item, after.item], Some(after));
     }
     if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
@@ -375,7 +375,7 @@ fn compare_object<'m>(
             (details.changes, details.risks) =
                 shoots.compare(job.stored_shoot.unwrap_or([before, after]));
         }
-        details.unanalyzed = find_unanalyzed_fields([before, after], None);
+        add_field_edits(&mut details, [before, after], None);
     }
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
         let pools = (job.referrers.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));

@@ -80,7 +80,12 @@ impl EditedFiles {
     ) -> T {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
         compare_revisions(self.parse_revisions(inputs), settings, |comparison| {
-            consume(&Assessment::new(comparison, policy, ExitPolicy::Edit))
+            consume(&Assessment::new(
+                comparison,
+                &self.sources,
+                policy,
+                ExitPolicy::Edit,
+            ))
         })
     }
 

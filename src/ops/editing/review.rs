@@ -62,7 +62,7 @@ impl EditedFiles {
             deny: request.deny,
         };
         check_change(check, |comparison, lint| {
-            let assessment = lint.assess(comparison, request.policy);
+            let assessment = lint.assess(comparison, sources, request.policy);
             let is_obstacle = |error: &Finding| {
                 !request.may_need_server_side || error.rule != client_side_apply::RULE.name
             };

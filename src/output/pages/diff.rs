@@ -156,6 +156,8 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
         Category::Risk => ("risks", "mixed"),
         Category::Denied => ("denied", "wrong"),
         Category::Unknown => ("open", "mixed"),
+        Category::Gap => ("gaps", "mixed"),
+        Category::Blocker => ("blockers", "mixed"),
         Category::Policy => ("policy", "mixed"),
         Category::Accepted => ("accepted", "accepted"),
         Category::Nodes => ("nodes", "plain"),

@@ -92,7 +92,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
                 || diff.has_objects
                 || !diff.unreadable.is_empty()
                 || sources.gaps.iter().any(|gap| gap.effect != GapEffect::Note);
-            report.add_landscape(&lint.assess(comparison, policy), sources)
+            report.add_landscape(&lint.assess(comparison, sources, policy), sources)
         })?;
     }
     if !has_input {

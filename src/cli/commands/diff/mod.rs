@@ -64,7 +64,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
             is_complete,
         };
         compare_revisions(revisions, settings, |comparison| {
-            let assessment = Assessment::new(comparison, policy, exit);
+            let assessment = Assessment::new(comparison, sources, policy, exit);
             report_assessment(args, &assessment, sources, io)
         })
     })

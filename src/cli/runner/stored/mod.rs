@@ -8,7 +8,7 @@ mod unnamed;
 
 use std::path::Path;
 
-use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::config::file::{ManifestSource, NAME};
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence};
 use crate::cli::paths::normalize_path;
@@ -84,7 +84,7 @@ pub(super) fn load_stored_objects(
         index.add_exports(loaded, &exports, command.subject, named);
         let summaries = loaded.sources.deployment().exports.iter();
         let stored: usize = summaries.map(|export| export.shoots_without_manifest).sum();
-        loaded.coverage = Some(Coverage::new(
+        loaded.coverage = Some(ShootCounts::new(
             &loaded.sources,
             index.count_shoots() + stored,
         ));

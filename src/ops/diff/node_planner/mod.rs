@@ -63,6 +63,9 @@ impl<'a> NodePlan<'a> {
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
             if let Some(shoot) = shoots.get(&id) {
                 fields.retain(|field| !shoot.explains(&field.path));
+                details
+                    .other_edits
+                    .retain(|field| !shoot.explains(&field.path));
             } else if fields.iter().any(|field| is_profile_field(&field.section))
                 && snapshot.has_shoots(object.item)
             {

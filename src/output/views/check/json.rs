@@ -7,7 +7,7 @@ use super::CheckReport;
 use crate::base::source::Sources;
 use crate::ops::assessment::Verdict;
 use crate::ops::changed_files::ChangedFile;
-use crate::output::views::diff::{DiffReport, FindingJson};
+use crate::output::views::diff::{CoverageJson, DiffReport, FindingJson};
 
 const SCHEMA_VERSION: u32 = 1;
 
@@ -22,6 +22,8 @@ pub(crate) struct CheckJson<'a> {
     exit_code: u8,
     /// The overall result.
     verdict: CheckVerdict,
+    /// What the check saw of the change.
+    coverage: CoverageJson,
     /// The revision that the work tree was compared with.
     base: &'a str,
     /// The findings of all landscapes.
@@ -62,10 +64,11 @@ impl CheckReport {
             schema_version: SCHEMA_VERSION,
             exit_code: self.summary.exit_code(),
             verdict: match self.summary.verdict() {
-                Verdict::Passed | Verdict::Risky | Verdict::Unknown => CheckVerdict::Passed,
+                Verdict::Passed(_) | Verdict::Risky | Verdict::Unknown => CheckVerdict::Passed,
                 Verdict::Incomplete => CheckVerdict::NotKnown,
                 Verdict::Denied | Verdict::Rejected => CheckVerdict::Failed,
             },
+            coverage: CoverageJson::new(&self.summary),
             base: &self.base,
             findings: (self.findings.iter())
                 .map(|finding| finding.json(sources))

@@ -98,7 +98,7 @@ impl CheckReport {
         );
         self.findings
             .push(ReportFinding::new(category, false, finding));
-        self.summary.record(category, false);
+        self.summary.record_policy_change(file);
     }
 
     /// Returns the findings for the CI formats of `cpcap lint`.

@@ -2,10 +2,9 @@
 
 use super::CheckReport;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{Category, Summary, Verdict};
-use crate::output::views::diff::{
-    ChangeReport, ReportStatus, describe_effects, describe_unanalyzed,
-};
+use crate::output::views::diff::{ChangeReport, ReportStatus, describe_effects, describe_gaps};
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
@@ -15,7 +14,10 @@ impl CheckReport {
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => {
                 (ReportStatus::Failed, describe_failure("Failed", summary))
             }
-            verdict => (verdict.into(), describe_pass("Passed", summary)),
+            Verdict::Risky | Verdict::Unknown => {
+                (ReportStatus::Risky, describe_pass("Passed", summary))
+            }
+            Verdict::Passed(_) => (ReportStatus::Passed, describe_pass("Passed", summary)),
         };
         ChangeReport {
             command: "cpcap check",
@@ -100,15 +102,10 @@ pub(crate) fn describe_pass(lead: &str, summary: &Summary) -> String {
         (summary.count(Category::Policy), "policy change", ""),
     ]);
     let effects = describe_effects(summary);
-    let unchecked = describe_counts(&[(
-        summary.count(Category::Unknown),
-        "item",
-        " could not be checked (allowed by `check.allow-missing`)",
-    )]);
-    let gaps: Vec<String> = unchecked
-        .into_iter()
-        .chain(describe_unanalyzed(summary))
-        .collect();
+    let mut gaps = describe_gaps(summary, |gap| gap.kind != CoverageGap::ChangedPolicy);
+    if summary.count(Category::Blocker) > 0 {
+        gaps.insert(0, "an existing error blocks its deployment".to_owned());
+    }
     let mut headline = match caveats {
         Some(caveats) => format!("{lead} with {caveats}"),
         None if !effects.is_empty() => lead.to_owned(),

@@ -57,7 +57,12 @@ impl<'a> EditEffects<'a> {
             notes: diff.notes.clone(),
         });
         let policy = LandscapePolicy::strict();
-        render(&Assessment::new(&comparison, policy, ExitPolicy::Edit))
+        render(&Assessment::new(
+            &comparison,
+            self.sources,
+            policy,
+            ExitPolicy::Edit,
+        ))
     }
 }
 

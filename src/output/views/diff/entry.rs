@@ -34,7 +34,7 @@ impl ReportStatus {
 impl From<Verdict> for ReportStatus {
     fn from(verdict: Verdict) -> Self {
         match verdict {
-            Verdict::Passed => Self::Passed,
+            Verdict::Passed(_) => Self::Passed,
             Verdict::Risky => Self::Risky,
             Verdict::Unknown => Self::Unknown,
             Verdict::Incomplete => Self::Incomplete,
@@ -80,6 +80,8 @@ impl Category {
             Self::Risk => "Risks to running Shoots",
             Self::Denied => "Denied by --deny-impact",
             Self::Unknown => "Could not be checked",
+            Self::Gap => "Not checked",
+            Self::Blocker => "Existing errors that block the deployment",
             Self::Policy => "This change modifies the check itself",
             Self::Accepted => "Accepted risks",
             Self::Nodes => "Nodes",
@@ -101,7 +103,8 @@ impl Category {
         match self {
             Self::Error | Self::Denied => EntryMarker::Failure,
             Self::Risk | Self::Policy | Self::Accepted | Self::Warning => EntryMarker::Warning,
-            Self::Unknown => EntryMarker::Unknown,
+            Self::Blocker => EntryMarker::Warning,
+            Self::Unknown | Self::Gap => EntryMarker::Unknown,
             Self::Nodes | Self::Unanalyzed | Self::Routine => EntryMarker::Changed,
             Self::Advice | Self::Existing | Self::Note => EntryMarker::Note,
         }

@@ -1,13 +1,12 @@
-//! Describes the changed fields whose effect is not analyzed.
+//! Describes changed fields by their old and new value.
 
 use serde_json::Value;
 
 use super::ReportEntry;
 use super::context::ReportContext;
 use super::messages::object_title;
-use crate::analysis::messages::group_by_key;
-use crate::ops::assessment::{Category, ItemContent};
-use crate::ops::diff::UnanalyzedField;
+use crate::ops::assessment::ItemContent;
+use crate::ops::diff::FieldEdit;
 
 /// Longer values, such as certificates, are shortened.
 const MAX_VALUE_CHARS: usize = 60;
@@ -21,22 +20,21 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let fields = (context.assessment.items.iter()).filter_map(|item| match item.content {
         ItemContent::Field(object, field) => {
             let title = object_title(&object, context.sources);
-            let entry = ReportEntry {
+            Some(ReportEntry {
                 location: context.location(Some(field.place)),
-                ..ReportEntry::new(Category::Unanalyzed, &title, describe_field(field))
-            };
-            Some(((title, &field.section), entry))
+                ..ReportEntry::new(item.category, &title, describe_field(field))
+            })
         }
         _ => None,
     });
-    let groups = group_by_key(fields).into_iter();
-    groups
-        .flat_map(|(_, entries)| ReportEntry::fold(entries, context.expand))
-        .collect()
+    fields.collect()
 }
 
 /// Returns `spec.purpose: evaluation → production`.
-fn describe_field(field: &UnanalyzedField) -> String {
+fn describe_field(field: &FieldEdit) -> String {
+    if field.is_reordering() {
+        return format!("{}: reordered", field.path);
+    }
     let [old, new] = printable_values(field).map(|value| match value? {
         Value::String(text) if !text.is_empty() => Some(text),
         value => Some(value.to_string()),
@@ -71,7 +69,7 @@ fn shorten_value(text: &str, skipped: usize) -> String {
 }
 
 /// Returns the old and the new value without credentials.
-pub(super) fn printable_values(field: &UnanalyzedField) -> [Option<Value>; 2] {
+pub(super) fn printable_values(field: &FieldEdit) -> [Option<Value>; 2] {
     field.values.clone().map(|value| {
         let mut value = value?;
         hide_secrets(&field.path, &mut value);

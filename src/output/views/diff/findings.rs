@@ -115,7 +115,7 @@ impl ReportFinding {
             Category::Nodes | Category::Note => Severity::Note,
             _ => finding.severity.min(Severity::Warning),
         };
-        if self.category == Category::Existing {
+        if matches!(self.category, Category::Existing | Category::Blocker) {
             finding.message += " (already in the base)";
         }
         // CI services can only annotate files that exist in the repository.

@@ -12,7 +12,7 @@ use super::summary::AffectedCounts;
 use super::{FindingJson, list_findings, messages};
 use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::codes::codes;
 use crate::base::config::risk::RISK_NAMES;
 use crate::base::finding::{Finding, Subject};
@@ -22,7 +22,7 @@ use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::NoArtifact;
 use crate::ops::assessment::Assessment;
 use crate::ops::diff::{
-    ChangeState, ChangeVerdict, ChangedObject, Diff, OpenQuestion, OpenReason, UnanalyzedField,
+    ChangeState, ChangeVerdict, ChangedObject, Diff, FieldEdit, OpenQuestion, OpenReason,
 };
 use crate::ops::risk::{Risk, RiskKind};
 
@@ -63,7 +63,7 @@ pub struct DiffReport<'a> {
     nodes: Vec<JsonPoolPlan>,
     /// The Shoots that were considered, and where they came from.
     #[serde(skip_serializing_if = "Option::is_none")]
-    coverage: Option<Coverage>,
+    coverage: Option<ShootCounts>,
     /// The number of impacts of each kind.
     counts: BTreeMap<&'static str, usize>,
     /// The impact kinds and risks that occurred and match `--deny-impact`.
@@ -456,7 +456,7 @@ fn convert_finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFindin
 
 fn convert_object<'v>(
     object: &'v ChangedObject<'v>,
-    unanalyzed: &[UnanalyzedField],
+    unanalyzed: &[FieldEdit],
     risks: Vec<Option<Risk>>,
     sources: &'v Sources,
 ) -> JsonObject<'v> {

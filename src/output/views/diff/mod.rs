@@ -4,6 +4,7 @@
 
 mod changes;
 mod context;
+mod coverage;
 mod entry;
 mod fields;
 mod findings;
@@ -22,6 +23,7 @@ mod summary;
 mod text;
 
 pub use changes::EditEffects;
+pub(crate) use coverage::{CoverageJson, describe_gaps};
 pub(crate) use entry::{EntryMarker, ReportEntry, ReportStatus};
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub use json::{DiffReport, SCHEMA_VERSION};
@@ -29,7 +31,7 @@ pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
 pub(crate) use report::{ChangeReport, list_findings};
-pub(crate) use summary::{describe_effects, describe_unanalyzed};
+pub(crate) use summary::describe_effects;
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]

@@ -95,7 +95,7 @@ fn with_assessment<T>(view: DiffView<'_>, render: impl FnOnce(&Assessment<'_>) -
         },
     };
     let policy = LandscapePolicy::strict();
-    render(&Assessment::new(&comparison, policy, exit))
+    render(&Assessment::new(&comparison, view.sources, policy, exit))
 }
 
 pub(super) fn copy_objects<'a>(objects: &[ChangedObject<'a>]) -> Vec<ChangedObject<'a>> {

@@ -2,14 +2,13 @@
 
 use std::collections::HashSet;
 
-use super::{messages, nodes};
+use super::{describe_gaps, messages, nodes};
 use crate::analysis::messages::{join_with_and, pluralize};
+use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::check::rules::change::unknown_stored_state;
-use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ItemContent, SideEffect, Summary, Verdict};
-use crate::ops::diff::{ChangeState, ChangedObject, OpenReason};
+use crate::ops::diff::{ChangeState, ChangedObject};
 use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.
@@ -17,12 +16,12 @@ pub(super) fn format_headline(assessment: &Assessment<'_>) -> String {
     let summary = &assessment.summary;
     let verdict = summary.verdict();
     let label = match verdict {
-        Verdict::Passed | Verdict::Risky => return describe_acceptance(assessment),
+        Verdict::Passed(_) | Verdict::Risky => return describe_acceptance(assessment),
         Verdict::Unknown | Verdict::Incomplete => "Unknown",
         Verdict::Denied => "Denied",
         Verdict::Rejected => "Rejected",
     };
-    let unknown = unknown_reasons(assessment);
+    let unknown = unknown_reasons(summary);
     let mut clauses = rejection_reasons(assessment);
     let denied = assessment.denied.join(",");
     let at_risk = describe_shoots_at_risk(summary).filter(|_| verdict != Verdict::Rejected);
@@ -73,18 +72,11 @@ pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
     effects
 }
 
-/// Returns the clause that takes the place of an all-clear.
-pub(crate) fn describe_unanalyzed(summary: &Summary) -> Option<String> {
-    let count = summary.count(Category::Unanalyzed);
-    let fields = pluralize(count, "changed field");
-    (count > 0).then(|| format!("the effect of {fields} was not analyzed"))
-}
-
 /// The verdict on a change that the API server accepts, including what was not checked.
 fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     let (summary, objects) = (&assessment.summary, &assessment.comparison.diff.objects);
     let effects = describe_effects(summary);
-    if effects.is_empty() && objects.is_empty() {
+    if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }
     let label = if effects.is_empty() {
@@ -103,15 +95,14 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     if accepted > 0 {
         headline += &format!("; the policy accepts {}", pluralize(accepted, "risk"));
     }
-    match describe_unanalyzed(summary) {
-        Some(clause) => headline += &format!("; {clause}"),
-        None if summary.verdict() == Verdict::Passed && summary.lacks_shoots => {
-            headline += "; there were no Shoots to check";
-        }
-        None if summary.verdict() == Verdict::Passed => {
-            headline += "; no new risks to the Shoots in the input";
-        }
-        None => {}
+    for clause in describe_gaps(summary, |gap| gap.kind != CoverageGap::NoShoots) {
+        headline += &format!("; {clause}");
+    }
+    if let Verdict::Passed(_) = summary.verdict() {
+        headline += match summary.lacks_shoots {
+            true => "; there were no Shoots to check",
+            false => "; no new risks to the Shoots in the input",
+        };
     }
     if (objects.iter()).any(|object| object.item.object.kind == ObjectKind::Shoot) {
         headline += ". Checks that need cluster access were skipped";
@@ -146,53 +137,14 @@ fn rejection_reasons(assessment: &Assessment<'_>) -> Vec<String> {
     reasons
 }
 
-fn unknown_reasons(assessment: &Assessment<'_>) -> Vec<String> {
-    let (diff, summary) = (&assessment.comparison.diff, &assessment.summary);
-    let count_unchecked = |is_counted: fn(&str) -> bool| {
-        let findings = diff.unchecked.iter();
-        findings.filter(|finding| is_counted(finding.rule)).count()
-    };
-    let without_profile = count_unchecked(|rule| rules::role(rule) == Some(RuleRole::Unchecked));
-    let without_state = count_unchecked(|rule| rule == unknown_stored_state::RULE.name);
-    let skipped = count_unchecked(|rule| rule.starts_with("input/"));
-    let unreadable = diff.unreadable.len() + diff.unchecked.len() - without_profile - skipped;
-    let mut reasons = Vec::new();
-    if skipped > 0 {
-        reasons.push("some files were not rendered or read".to_owned());
+fn unknown_reasons(summary: &Summary) -> Vec<String> {
+    if summary.count(Category::Unknown) == 0 && !summary.has_unread_input {
+        return Vec::new();
     }
-    if unreadable > 0 {
-        reasons.push(format!(
-            "{} could not be read",
-            pluralize(unreadable, "document")
-        ));
-    } else if summary.has_unread_input {
-        reasons.push("part of the input could not be read".to_owned());
-    }
-    if without_state > 0 {
-        reasons.push("the result depends on the live objects".to_owned());
-    }
-    if without_profile > without_state {
-        reasons.push(format!(
-            "the profile of {} is not in the input",
-            pluralize(without_profile - without_state, "object")
-        ));
-    }
-    for question in (diff.open.iter()).chain(assessment.orphan_questions.iter().copied()) {
-        let reason = match question.why {
-            OpenReason::Pairing(_) => "several objects have the same name",
-            OpenReason::Reference => "a profile reference is ambiguous",
-            OpenReason::Unreadable(_) => "some values cannot be determined",
-            OpenReason::UnnamedVersions { .. } => "some Shoots do not specify a full version",
-            OpenReason::NoShoots { removed: false, .. } => {
-                "the input has no Shoots for the profile"
-            }
-            OpenReason::NoShoots { removed: true, .. } => "the removed Shoots may still exist",
-            OpenReason::MissingProfiles(_) => "some NamespacedCloudProfiles are not in the input",
-            OpenReason::RemovedUsers => "other objects must be deleted first",
-        };
-        if !reasons.iter().any(|known| known == reason) {
-            reasons.push(reason.to_owned());
-        }
+    let mut reasons = describe_gaps(summary, |gap| gap.kind != CoverageGap::UnanalyzedField);
+    let mut kinds = summary.gaps().iter().map(|gap| gap.kind);
+    if summary.has_unread_input && !kinds.any(|kind| kind == CoverageGap::UnreadFile) {
+        reasons.insert(0, "part of the input could not be read".to_owned());
     }
     reasons
 }

@@ -11,7 +11,8 @@ use crate::base::source::Sources;
 /// The Shoots that were considered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Coverage {
+#[schemars(rename = "Coverage")]
+pub(crate) struct ShootCounts {
     /// The number of Shoots. One that has a manifest and is stored counts once.
     pub shoots: usize,
     /// The number of Shoots that have a manifest.
@@ -20,7 +21,7 @@ pub(crate) struct Coverage {
     pub exports: Vec<ExportSummary>,
 }
 
-impl Coverage {
+impl ShootCounts {
     /// Describes a revision of the landscape of `sources` that has the given number of Shoots.
     pub(crate) fn new(sources: &Sources, shoots: usize) -> Self {
         let exports = sources.deployment().exports.clone();
@@ -33,7 +34,7 @@ impl Coverage {
     }
 }
 
-impl fmt::Display for Coverage {
+impl fmt::Display for ShootCounts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let plural = if self.shoots == 1 { "" } else { "s" };
         write!(f, "{} Shoot{plural}", self.shoots)?;

@@ -1,0 +1,72 @@
+//! The questions that a green verdict must answer, and the ways in which an answer can be missing.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+/// The code of a finding about edited lines that reach no rendered object.
+pub(crate) const UNRENDERED_EDIT: &str = "input/unrendered-edit";
+/// The code of a finding about a changed, existing Shoot that is not among the stored ones.
+pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
+/// The code of a finding about a result that depends on Shoots in namespaces that were not read.
+pub(crate) const PARTIAL_FLEET: &str = "input/partial-fleet";
+
+/// A condition for a green verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum CoverageQuestion {
+    /// Every edit to a file that feeds a Gardener object reached a render.
+    EditsRendered,
+    /// The effect of every changed field is known.
+    FieldsAnalyzed,
+    /// Every changed, existing Shoot was found among the stored ones, if there are any.
+    ShootsFound,
+    /// The whole fleet was read, if the result depends on who uses an entry.
+    FleetRead,
+    /// Every object is defined once, and the settings and exports are those of the base.
+    InputsTrusted,
+}
+
+/// Something that was not checked, most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum CoverageGap {
+    UnreadFile,
+    AmbiguousObject,
+    UnrenderedEdit,
+    MissingProfile,
+    UndeterminedValue,
+    ShootNotStored,
+    UnknownStoredState,
+    NoShoots,
+    PartialFleet,
+    /// A removed entry is used by objects that the change deletes, and that may still exist.
+    PendingDeletion,
+    UnanalyzedField,
+    ChangedPolicy,
+}
+
+impl CoverageGap {
+    /// Returns the gap that a finding with one of the codes above stands for. As a note, such a
+    /// finding only rules out a green verdict. As an unknown, it fails the check.
+    pub(crate) fn from_code(code: &str) -> Option<Self> {
+        match code {
+            UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
+            SHOOT_NOT_STORED => Some(Self::ShootNotStored),
+            PARTIAL_FLEET => Some(Self::PartialFleet),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn question(self) -> CoverageQuestion {
+        match self {
+            Self::UnreadFile | Self::UnrenderedEdit => CoverageQuestion::EditsRendered,
+            Self::MissingProfile | Self::UndeterminedValue | Self::UnanalyzedField => {
+                CoverageQuestion::FieldsAnalyzed
+            }
+            Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
+            Self::NoShoots | Self::PartialFleet | Self::PendingDeletion => {
+                CoverageQuestion::FleetRead
+            }
+            Self::AmbiguousObject | Self::ChangedPolicy => CoverageQuestion::InputsTrusted,
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! What an assessment saw of a change. Only complete coverage permits a green verdict.
+
+use super::{AssessedItem, Category, ItemContent};
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::{Finding, Subject};
+use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
+use crate::check::rules::change::unknown_stored_state;
+use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::OpenReason;
+
+/// The answers to the coverage questions. There is no default: it is derived from an assessment.
+#[derive(Clone, Debug)]
+pub(crate) struct Coverage {
+    /// Ordered by kind, without duplicates.
+    gaps: Vec<RecordedGap>,
+}
+
+/// Something that was not checked.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct RecordedGap {
+    pub kind: CoverageGap,
+    /// The name of the file, object or field.
+    pub subject: String,
+    /// Whether it fails the command.
+    pub fails: bool,
+}
+
+/// Proof that every coverage question has a positive answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct CompleteCoverage(());
+
+impl Coverage {
+    pub(super) fn from_items(items: &[AssessedItem<'_>], sources: &Sources) -> Self {
+        let mut coverage = Self { gaps: Vec::new() };
+        coverage.extend(items.iter().filter_map(|item| {
+            let (kind, subject) = find_gap(item, sources)?;
+            let fails = item.fails;
+            Some(RecordedGap {
+                kind,
+                subject,
+                fails,
+            })
+        }));
+        coverage
+    }
+
+    pub(crate) fn extend(&mut self, gaps: impl IntoIterator<Item = RecordedGap>) {
+        self.gaps.extend(gaps);
+        self.gaps.stable_sort_by(RecordedGap::cmp);
+        self.gaps.dedup();
+    }
+
+    pub(crate) fn gaps(&self) -> &[RecordedGap] {
+        &self.gaps
+    }
+
+    pub(crate) fn complete(&self) -> Option<CompleteCoverage> {
+        self.gaps.is_empty().then_some(CompleteCoverage(()))
+    }
+}
+
+fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, String)> {
+    match &item.content {
+        ItemContent::Finding(finding) => matches!(item.category, Category::Unknown | Category::Gap)
+            .then(|| classify_finding(finding, sources)),
+        ItemContent::Question(question) => {
+            let kind = match question.why {
+                OpenReason::Pairing(_) | OpenReason::Reference => CoverageGap::AmbiguousObject,
+                OpenReason::MissingProfiles(_) => CoverageGap::PartialFleet,
+                OpenReason::NoShoots { removed: false, .. } => CoverageGap::NoShoots,
+                OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
+                    CoverageGap::PendingDeletion
+                }
+                OpenReason::UnnamedVersions { .. } => CoverageGap::UnknownStoredState,
+                OpenReason::Unreadable(_) => CoverageGap::UndeterminedValue,
+            };
+            Some((kind, name_subject(&question.subject)))
+        }
+        ItemContent::Risk(risk) => (risk.pools.is_empty()).then(|| {
+            (
+                CoverageGap::NoShoots,
+                name_subject(risk.object.item.subject()),
+            )
+        }),
+        ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
+            .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
+        ItemContent::NodeRisk(_)
+        | ItemContent::NodeStep(_)
+        | ItemContent::Change(..)
+        | ItemContent::Object(_) => None,
+    }
+}
+
+fn classify_finding(finding: &Finding, sources: &Sources) -> (CoverageGap, String) {
+    let kind = match CoverageGap::from_code(finding.rule) {
+        Some(kind) => kind,
+        None if finding.rule == unknown_stored_state::RULE.name => CoverageGap::UnknownStoredState,
+        None if rules::role(finding.rule) == Some(RuleRole::Unchecked) => {
+            CoverageGap::MissingProfile
+        }
+        None => CoverageGap::UnreadFile,
+    };
+    let is_about_file = matches!(kind, CoverageGap::UnreadFile | CoverageGap::UnrenderedEdit);
+    if is_about_file || finding.subject.kind.is_none() {
+        return (kind, sources.get(finding.place.file).name().to_owned());
+    }
+    (kind, name_subject(&finding.subject))
+}
+
+fn name_subject(subject: &Subject) -> String {
+    format!("{} {}", subject.kind(), subject.qualified())
+}

@@ -1,0 +1,315 @@
+//! Finds the changed fields that no change describes, and tells whether their effect is analyzed.
+
+use std::collections::{BTreeMap, HashSet};
+
+use serde_json::Value;
+
+use crate::analysis::impact::{Change, ImpactKind};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cursor::Cursor;
+use crate::base::source::{FileId, Place};
+use crate::base::yaml::NodeValue;
+use crate::ops::diff::ObjectDetails;
+
+/// How the report accounts for a changed field. `[]` marks a list of named entries, whose
+/// additions and removals are described. Any other field is not analyzed.
+struct FieldTable {
+    /// A [`Change`](crate::analysis::impact::Change) describes the edit.
+    described: &'static [&'static str],
+    /// The effect is analyzed, and the edit is listed with both values.
+    listed: &'static [&'static str],
+}
+
+const PROFILE_FIELDS: FieldTable = FieldTable {
+    described: &[
+        "spec.controlPlane.allowZonePinning",
+        "spec.kubernetes.versions",
+        "spec.limits.maxNodesTotal",
+        "spec.machineCapabilities",
+        "spec.machineImages[].versions[].classification",
+        "spec.machineImages[].versions[].expirationDate",
+        "spec.machineImages[].versions[].kubeletVersionConstraint",
+        "spec.machineImages[].versions[].lifecycle",
+        "spec.machineTypes[].cpu",
+        "spec.machineTypes[].gpu",
+        "spec.machineTypes[].memory",
+        "spec.machineTypes[].storage.minSize",
+        "spec.machineTypes[].storage.size",
+        "spec.machineTypes[].storage.type",
+        "spec.machineTypes[].usable",
+        "spec.regions[].accessRestrictions",
+        "spec.regions[].zones",
+        "spec.type",
+        "spec.volumeTypes",
+    ],
+    listed: &[
+        "spec.machineImages",
+        "spec.machineTypes[].architecture",
+        "spec.machineTypes[].capabilities",
+        "spec.parent",
+        "spec.providerConfig.apiVersion",
+        "spec.providerConfig.kind",
+    ],
+};
+
+/// Described only for the providers that cpcap knows.
+const PROVIDER_IMAGES: &str = "spec.providerConfig.machineImages";
+
+const SHOOT_FIELDS: FieldTable = FieldTable {
+    described: &[
+        "spec.cloudProfile",
+        "spec.cloudProfileName",
+        "spec.kubernetes.version",
+        "spec.maintenance.autoUpdate",
+        "spec.provider.workers[].kubernetes.version",
+        "spec.provider.workers[].machine.architecture",
+        "spec.provider.workers[].machine.image.name",
+        "spec.provider.workers[].machine.image.version",
+        "spec.provider.workers[].machine.type",
+        "spec.provider.workers[].volume.type",
+        "spec.provider.workers[].zones",
+        "spec.region",
+    ],
+    listed: &[
+        "metadata.labels",
+        "spec.accessRestrictions",
+        "spec.controlPlane.zones",
+        "spec.kubernetes.kubelet",
+        "spec.provider.type",
+        "spec.provider.workers[].annotations",
+        "spec.provider.workers[].caBundle",
+        "spec.provider.workers[].clusterAutoscaler",
+        "spec.provider.workers[].cri",
+        "spec.provider.workers[].dataVolumes",
+        "spec.provider.workers[].kubeletDataVolumeName",
+        "spec.provider.workers[].kubernetes",
+        "spec.provider.workers[].labels",
+        "spec.provider.workers[].machine.image",
+        "spec.provider.workers[].machineControllerManager",
+        "spec.provider.workers[].maxSurge",
+        "spec.provider.workers[].maxUnavailable",
+        "spec.provider.workers[].maximum",
+        "spec.provider.workers[].minimum",
+        "spec.provider.workers[].priority",
+        "spec.provider.workers[].providerConfig",
+        "spec.provider.workers[].sysctls",
+        "spec.provider.workers[].systemComponents",
+        "spec.provider.workers[].taints",
+        "spec.provider.workers[].updateStrategy",
+        "spec.provider.workers[].volume",
+    ],
+};
+
+/// The parts of an object that its author sets.
+const AUTHORED_FIELDS: [&str; 5] = [
+    "metadata.annotations",
+    "metadata.finalizers",
+    "metadata.labels",
+    "metadata.ownerReferences",
+    "spec",
+];
+
+/// A changed value.
+#[derive(Clone, Debug)]
+pub(crate) struct FieldEdit {
+    /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
+    pub section: String,
+    /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
+    pub path: String,
+    /// The value in the new revision, or the key that enclosed a removed one.
+    pub place: Place,
+    /// The old and the new value. `None` if it is not set.
+    pub values: [Option<Value>; 2],
+}
+
+impl FieldEdit {
+    /// Whether only the order of a list changes.
+    pub(crate) fn is_reordering(&self) -> bool {
+        let [Some(Value::Array(old)), Some(Value::Array(new))] = &self.values else {
+            return false;
+        };
+        let sort = |items: &[Value]| {
+            let mut items: Vec<String> = items.iter().map(Value::to_string).collect();
+            items.sort_unstable();
+            items
+        };
+        old != new && sort(old) == sort(new)
+    }
+}
+
+/// Sets the edited fields in `details`, whose changes are known. `items` are two revisions of a
+/// Shoot, or of a profile if its new effective `profile` is given.
+pub(super) fn add_field_edits(
+    details: &mut ObjectDetails<'_>,
+    items: [&DecodedObject<'_>; 2],
+    profile: Option<&EffectiveProfile<'_>>,
+) {
+    let table = profile.map_or(SHOOT_FIELDS, |_| PROFILE_FIELDS);
+    let mut described = table.described.to_vec();
+    if profile.is_some_and(|profile| profile.artifacts.is_some()) {
+        described.push(PROVIDER_IMAGES);
+    }
+    let mut finder = FieldFinder {
+        described,
+        listed: table.listed,
+        file: items[1].file,
+        fields: Vec::new(),
+    };
+    let roots = AUTHORED_FIELDS.map(|path| {
+        let values = items.map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        (path, values)
+    });
+    for (path, values) in roots {
+        finder.find_sections(values, path, path);
+    }
+    let fields = std::mem::take(&mut finder.fields).into_iter();
+    (details.other_edits, details.unanalyzed) =
+        fields.partition(|field| finder.is_listed(&field.section));
+    let mut kinds = details.changes.iter().map(Change::kind);
+    if kinds.any(|kind| kind == ImpactKind::Format) {
+        // A migration rewrites every machine type and image version, and is one change.
+        details.other_edits.clear();
+    } else if details.changes.is_empty() && details.other_edits.is_empty() {
+        // An edit without an effect, such as a reordering, is still named.
+        let unanalyzed: HashSet<_> = details.unanalyzed.iter().map(|edit| &edit.path).collect();
+        for (path, values) in roots {
+            finder.find_values(values, path, path);
+        }
+        finder
+            .fields
+            .retain(|edit| !unanalyzed.contains(&edit.path));
+        details.other_edits = finder.fields;
+    }
+}
+
+struct FieldFinder {
+    described: Vec<&'static str>,
+    listed: &'static [&'static str],
+    file: FileId,
+    fields: Vec<FieldEdit>,
+}
+
+impl FieldFinder {
+    fn is_listed(&self, pattern: &str) -> bool {
+        let mut suffixes = self
+            .listed
+            .iter()
+            .filter_map(|field| pattern.strip_prefix(field));
+        suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
+    }
+
+    /// Descends through the fields that the table divides. `pattern` is `path` without names.
+    fn find_sections(&mut self, values: [Cursor<'_>; 2], pattern: &str, path: &str) {
+        if self.described.contains(&pattern) || values[0].same_as(values[1]) {
+            return;
+        }
+        let continues_with = |separator: char| {
+            let fields = self.described.iter().chain(self.listed);
+            let mut suffixes = fields.filter_map(|field| field.strip_prefix(pattern));
+            suffixes.any(|suffix| suffix.starts_with(separator))
+        };
+        if continues_with('[') {
+            let pattern = format!("{pattern}[]");
+            for (name, entries) in pair_entries(values) {
+                if entries.iter().all(|entry| entry.is_set()) {
+                    self.find_sections(entries, &pattern, &format!("{path}[{name}]"));
+                }
+            }
+        } else if continues_with('.') {
+            for (name, fields) in pair_fields(values) {
+                let [pattern, path] = [pattern, path].map(|parent| format!("{parent}.{name}"));
+                self.find_sections(fields, &pattern, &path);
+            }
+        } else {
+            self.find_values(values, pattern, path);
+        }
+    }
+
+    /// Adds the innermost values that differ.
+    fn find_values(&mut self, values: [Cursor<'_>; 2], section: &str, path: &str) {
+        let [old, new] = values;
+        if old.same_as(new) {
+            return;
+        }
+        let count = self.fields.len();
+        let are = |kind| (values.iter()).all(|value| value.value() == kind || !value.is_set());
+        if are(NodeValue::Mapping) {
+            // The header of an added or removed extension config is no setting of its own.
+            let has_header = old.is_set() != new.is_set() && path.ends_with("Config");
+            for (name, fields) in pair_fields(values) {
+                if has_header && matches!(name, "apiVersion" | "kind") {
+                    continue;
+                }
+                self.find_values(fields, section, &format!("{path}.{name}"));
+            }
+        } else if are(NodeValue::Sequence) && values.into_iter().all(has_named_entries) {
+            for (name, entries) in pair_entries(values) {
+                let path = format!("{path}[{name}]");
+                if entries.iter().all(|entry| entry.is_set()) {
+                    self.find_values(entries, section, &path);
+                } else {
+                    self.add(entries, section, path);
+                }
+            }
+        }
+        if self.fields.len() == count {
+            self.add(values, section, path.to_owned());
+        }
+    }
+
+    fn add(&mut self, values: [Cursor<'_>; 2], section: &str, path: String) {
+        self.fields.push(FieldEdit {
+            section: section.to_owned(),
+            path,
+            place: Place {
+                file: self.file,
+                span: values[1].at(),
+            },
+            values: values.map(|value| {
+                let node = value.node().filter(|_| value.is_set())?;
+                Some(value.tree().to_json(node))
+            }),
+        });
+    }
+}
+
+/// A cursor for a value that `parent` lacks.
+fn absent_value(parent: Cursor<'_>) -> Cursor<'_> {
+    parent.field("\0")
+}
+
+/// Pairs the fields of two maps, in alphabetical order.
+fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+    let (mut fields, neither) = (BTreeMap::new(), maps.map(absent_value));
+    for (side, map) in maps.into_iter().enumerate() {
+        for (name, value) in map.map(|name, value| (*name, value)).value {
+            fields.entry(name).or_insert(neither)[side] = value;
+        }
+    }
+    fields
+}
+
+/// Pairs the entries of two lists by name.
+fn pair_entries<'t>(lists: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+    let (mut entries, neither) = (BTreeMap::new(), lists.map(absent_value));
+    for (side, list) in lists.into_iter().enumerate() {
+        for entry in list.list(|entry| entry).value {
+            entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;
+        }
+    }
+    entries
+}
+
+/// Whether every entry of a list has a name of its own.
+fn has_named_entries(list: Cursor<'_>) -> bool {
+    let mut seen = HashSet::new();
+    let mut names = list.list(entry_name).value.into_iter();
+    names.all(|name| !name.is_empty() && seen.insert(name))
+}
+
+fn entry_name(entry: Cursor<'_>) -> &str {
+    let mut names = ["name", "version", "key", "type"].into_iter();
+    let name = names.find_map(|key| *entry.field(key).optional_string());
+    name.unwrap_or_default()
+}

@@ -1,0 +1,110 @@
+//! Describes what was not checked, for the first line and for JSON.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::messages::pluralize;
+use crate::base::coverage::{CoverageGap, CoverageQuestion};
+use crate::ops::assessment::{RecordedGap, Summary};
+
+/// A longer name is left out of the first line. The entries below it have every name.
+const MAX_SUBJECT_CHARS: usize = 60;
+
+/// What the check saw of the change.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CoverageJson {
+    /// Whether everything that changed was seen and understood.
+    complete: bool,
+    /// What was not checked, most important first.
+    gaps: Vec<CoverageGapJson>,
+}
+
+/// Something that was not checked.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct CoverageGapJson {
+    /// The condition that does not hold.
+    question: CoverageQuestion,
+    /// The file, object or field.
+    subject: String,
+    /// Whether it fails the check.
+    fails: bool,
+    /// The description.
+    message: String,
+}
+
+impl CoverageJson {
+    pub(crate) fn new(summary: &Summary) -> Self {
+        let convert = |gap: &RecordedGap| CoverageGapJson {
+            question: gap.kind.question(),
+            subject: gap.subject.clone(),
+            fails: gap.fails,
+            message: describe_gap(gap.kind, &gap.subject),
+        };
+        Self {
+            complete: summary.complete_coverage().is_some(),
+            gaps: summary.gaps().iter().map(convert).collect(),
+        }
+    }
+}
+
+/// Returns one clause for each kind of gap that `is_listed`.
+pub(crate) fn describe_gaps(
+    summary: &Summary,
+    is_listed: impl Fn(&RecordedGap) -> bool,
+) -> Vec<String> {
+    let gaps: Vec<_> = summary.gaps().iter().filter(|gap| is_listed(gap)).collect();
+    let describe = |gaps: &[&RecordedGap]| match gaps {
+        [gap] if gap.subject.chars().count() <= MAX_SUBJECT_CHARS => {
+            describe_gap(gap.kind, &gap.subject)
+        }
+        _ => describe_gap(
+            gaps[0].kind,
+            &pluralize(gaps.len(), name_kind(gaps[0].kind)),
+        ),
+    };
+    let kinds = gaps.chunk_by(|first, second| first.kind == second.kind);
+    kinds.map(describe).collect()
+}
+
+/// The noun for the subjects of a gap.
+fn name_kind(kind: CoverageGap) -> &'static str {
+    match kind {
+        CoverageGap::UnreadFile | CoverageGap::UnrenderedEdit | CoverageGap::ChangedPolicy => {
+            "file"
+        }
+        CoverageGap::AmbiguousObject
+        | CoverageGap::MissingProfile
+        | CoverageGap::UndeterminedValue
+        | CoverageGap::UnknownStoredState => "object",
+        CoverageGap::ShootNotStored => "Shoot",
+        CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
+            "profile"
+        }
+        CoverageGap::UnanalyzedField => "changed field",
+    }
+}
+
+fn describe_gap(kind: CoverageGap, subject: &str) -> String {
+    match kind {
+        CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
+        CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
+        CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
+        CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),
+        CoverageGap::UndeterminedValue => {
+            format!("the result for {subject} depends on values that cannot be determined")
+        }
+        CoverageGap::ShootNotStored => format!("the stored objects do not include {subject}"),
+        CoverageGap::UnknownStoredState => {
+            format!("the result for {subject} depends on the live objects")
+        }
+        CoverageGap::NoShoots => format!("the input has no Shoots for {subject}"),
+        CoverageGap::PartialFleet => format!("not all Shoots of {subject} could be checked"),
+        CoverageGap::PendingDeletion => {
+            format!("the users of {subject} must be deleted first")
+        }
+        CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
+        CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),
+    }
+}
