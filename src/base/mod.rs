@@ -6,6 +6,7 @@ pub(crate) mod coverage;
 pub mod deployment;
 pub(crate) mod encoding;
 pub mod finding;
+pub(crate) mod line_diff;
 pub(crate) mod memo;
 #[allow(missing_docs)]
 pub mod model;

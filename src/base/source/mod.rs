@@ -1,9 +1,10 @@
 //! Source files, byte spans, and lazily computed lines and columns.
 
 mod line_origins;
+mod revisions;
 
 use std::cmp::Reverse;
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
 use crate::base::deployment::{Deployment, OwnedObjectKey};
@@ -11,6 +12,7 @@ use crate::base::encoding::FileEncoding;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use line_origins::{FilePosition, LineOrigins};
+pub(crate) use revisions::FileChange;
 
 /// A half-open byte range in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -557,6 +559,8 @@ pub struct Sources {
     files: Vec<Arc<Source>>,
     deployment: Deployment,
     pub(crate) gaps: Vec<InputGap>,
+    /// The files that differ, if these are two revisions of a repository.
+    changes: Option<Arc<BTreeMap<FileId, FileChange>>>,
 }
 
 impl Sources {

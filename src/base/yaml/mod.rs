@@ -35,6 +35,7 @@ pub(crate) use json::looks_like_json;
 pub use locate::TreeStep;
 pub use problem::{ProblemKind, SyntaxProblem};
 pub use resolve::base64;
+pub(crate) use template::mask_expressions;
 pub use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
 pub use text::TextError;
 pub(crate) use text::detect_utf16;

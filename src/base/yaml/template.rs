@@ -204,6 +204,23 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = char> + '_ {
     })
 }
 
+/// Blanks out template expressions, so that the lists between them parse at the same offsets.
+pub(crate) fn mask_expressions(text: &str) -> String {
+    let (mut masked, mut rest) = (String::with_capacity(text.len()), text);
+    while let Some(start) = rest.find("{{")
+        && let Some(length) = rest[start..].find("}}")
+    {
+        let end = start + length + 2;
+        masked.push_str(&rest[..start]);
+        masked.extend(rest[start..end].bytes().map(|byte| match byte {
+            b'\n' | b'\r' => char::from(byte),
+            _ => ' ',
+        }));
+        rest = &rest[end..];
+    }
+    masked + rest
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

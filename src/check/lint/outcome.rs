@@ -61,7 +61,7 @@ impl LintOutcome {
         {
             return;
         }
-        let mut map = SourceMap::new(sources);
+        let map = SourceMap::exact(sources);
         for finding in &mut self.findings {
             map.relocate(finding);
             self.files.push(finding.place.file);

@@ -254,6 +254,17 @@ impl<'a> ManifestLoader<'a> {
             .tree
             .read(path)
             .map(|bytes| inputs::add_source(bytes, |text| source.with_text(text), self.sources));
+        if let Ok(InputFile { file, .. }) = input
+            && self.base.is_some()
+            && self.is_changed(path)
+        {
+            let other = self.cache.files.get(&(!revision.is_head, path.to_owned()));
+            let other = other.and_then(|other| Some(other.as_ref().ok()?.file));
+            match revision.is_head {
+                true => self.sources.record_change(other, Some(file)),
+                false => self.sources.record_change(Some(file), other),
+            }
+        }
         self.cache.files.insert(key, input.clone());
         input
     }

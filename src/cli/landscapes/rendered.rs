@@ -1,9 +1,13 @@
-//! Splits the output of a renderer into objects.
+//! Splits the output of a renderer into objects, and pairs their revisions.
+
+use std::collections::{BTreeMap, HashSet};
 
 use serde_json::Value;
 
+use crate::analysis::landscape::InputFile;
 use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
 use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
 use crate::cli::landscapes::content::top_level_value;
 
@@ -14,6 +18,26 @@ pub(super) fn split_documents(output: &str) -> impl Iterator<Item = String> {
         .split("\n---\n")
         .filter(|text| !text.trim().is_empty())
         .map(|text| format!("{}\n", text.strip_suffix('\n').unwrap_or(text)))
+}
+
+/// Records which generated texts are revisions of each other.
+pub(super) fn link_rendered_revisions(old: &[InputFile], new: &[InputFile], sources: &mut Sources) {
+    let changed_by_path = |inputs: &[InputFile], others: &[InputFile]| {
+        let shared: HashSet<FileId> = others.iter().map(|input| input.file).collect();
+        let files = inputs.iter().map(|input| input.file);
+        files
+            .filter(|file| !shared.contains(file) && sources.get(*file).rendered_from().is_some())
+            .map(|file| (sources.get(file).path().to_owned(), file))
+            .collect::<BTreeMap<_, _>>()
+    };
+    let (mut before, after) = (changed_by_path(old, new), changed_by_path(new, old));
+    sources.mark_as_revisions();
+    for (path, file) in after {
+        sources.record_change(before.remove(&path), Some(file));
+    }
+    for file in before.into_values() {
+        sources.record_change(Some(file), None);
+    }
 }
 
 /// Puts the Gardener objects that have no namespace into `namespace`, as `helm install` does.

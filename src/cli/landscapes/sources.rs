@@ -8,6 +8,7 @@ use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
 use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision, UNRENDERED};
 use crate::cli::landscapes::render::{RenderJob, resolve_path};
+use crate::cli::landscapes::rendered::link_rendered_revisions;
 use crate::cli::landscapes::variables::Variables;
 use crate::cli::repository::join_path;
 
@@ -129,6 +130,9 @@ impl ManifestLoader<'_> {
             self.add_embedded(&mut manifests);
             manifests
         });
+        if self.base.is_some() {
+            link_rendered_revisions(&old, &new, self.sources);
+        }
         LandscapeManifests {
             name,
             old,

@@ -20,7 +20,7 @@ use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 
 use changes::{Change, Operation, find_changes};
-use origins::{OriginIndex, SourceDocument, mask_expressions};
+use origins::{OriginIndex, SourceDocument};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
 const MAX_ATTEMPTS: usize = 12;
@@ -109,7 +109,7 @@ impl Transfer<'_> {
     }
 
     fn mask(&self, texts: &FileTexts) -> Vec<String> {
-        let mask = |file: &FileId| mask_expressions(self.text(texts, *file));
+        let mask = |file: &FileId| yaml::mask_expressions(self.text(texts, *file));
         self.inputs.iter().map(mask).collect()
     }
 

@@ -28,7 +28,7 @@ pub(super) struct SourceDocument<'t> {
 }
 
 impl<'t> SourceDocument<'t> {
-    /// `masked` is the result of [`mask_expressions`] for `text`.
+    /// `masked` is the result of [`yaml::mask_expressions`] for `text`.
     pub(crate) fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
         let parse = |text: &'t str, masked: &'t str, offset: u32| {
             let documents = yaml::read(masked)
@@ -72,23 +72,6 @@ impl<'t> SourceDocument<'t> {
     pub(crate) fn tree(&self) -> &Tree<'_> {
         &self.document.tree
     }
-}
-
-/// Blanks out template expressions, so that the lists between them parse at the same offsets.
-pub(super) fn mask_expressions(text: &str) -> String {
-    let (mut masked, mut rest) = (String::with_capacity(text.len()), text);
-    while let Some(start) = rest.find("{{")
-        && let Some(length) = rest[start..].find("}}")
-    {
-        let end = start + length + 2;
-        masked.push_str(&rest[..start]);
-        masked.extend(rest[start..end].bytes().map(|byte| match byte {
-            b'\n' | b'\r' => char::from(byte),
-            _ => ' ',
-        }));
-        rest = &rest[end..];
-    }
-    masked + rest
 }
 
 /// A collection in a source file that may be the origin of a rendered one.

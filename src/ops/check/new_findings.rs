@@ -161,7 +161,7 @@ impl LintComparison {
             .iter()
             .map(|finding| (finding.rule, finding.place))
             .collect();
-        let mut map = SourceMap::new(sources);
+        let map = SourceMap::new(sources);
         for findings in [&mut self.errors, &mut self.warnings, &mut self.existing] {
             findings.retain(|finding| !is_covered(finding));
             findings.retain_mut(|finding| {

@@ -261,8 +261,7 @@ pub(crate) fn compare_revisions<T>(
         details,
         nodes,
     };
-    comparison.trace_details(sources);
-    comparison.derive_impacts();
+    comparison.locate_in_sources(sources);
     consume(&comparison)
 }
 

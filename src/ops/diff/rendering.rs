@@ -107,7 +107,7 @@ impl Diff<'_> {
             ..finding
         }));
 
-        let mut map = SourceMap::new(sources);
+        let map = SourceMap::new(sources);
         let rejections = self.refused.iter_mut();
         let unknown = self.unchecked.iter_mut().chain(&mut self.unreadable);
         for finding in rejections.chain(unknown).chain(&mut self.notes) {

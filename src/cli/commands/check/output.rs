@@ -131,7 +131,7 @@ fn format_report(
     };
     findings::write(
         format,
-        &report.annotations(sources),
+        &report.annotations(format, sources),
         sources,
         options,
         &mut bytes,

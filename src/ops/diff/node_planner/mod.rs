@@ -7,10 +7,8 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::source_map::SourceMap;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{Place, Sources};
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, ChangedObject, NodePlan, ObjectDetails, ShootPlan};
 
@@ -34,12 +32,10 @@ impl<'a> NodePlan<'a> {
             .map(|finding| (finding.place.file, finding.subject.qualified()))
             .collect();
         let shoots = shoots::plan_shoots(pairs, revisions, exports, &rejected);
-        let mut plan = Self {
+        Self {
             renamed_shoots: renames::find_renamed_shoots(&shoots, revisions.sources),
             shoots,
-        };
-        plan.trace_places(revisions.sources);
-        plan
+        }
     }
 
     /// Marks the modified objects that the plan covers, and drops the fields that it explains from
@@ -77,27 +73,6 @@ impl<'a> NodePlan<'a> {
                 .retain(|section| sections.contains(section));
             details.affects_nodes = object.state == ChangeState::Changed
                 && (shoots.contains_key(&id) || profiles.contains(&id));
-        }
-    }
-
-    /// Moves the locations in rendered text to their Helm or Kustomize sources.
-    fn trace_places(&mut self, sources: &Sources) {
-        let mut map = SourceMap::new(sources);
-        let mut trace = |place: &mut Place| {
-            // A key would be traced to the base, even if a patch changes what is below it.
-            let suffix = sources.get(place.file).text().get(place.span.range().end..);
-            if !suffix.is_some_and(|suffix| suffix.starts_with(':')) {
-                *place = map.trace(*place).unwrap_or(*place);
-            }
-        };
-        for shoot in &mut self.shoots {
-            trace(&mut shoot.place);
-            for pool in &mut shoot.pools {
-                trace(&mut pool.place);
-                pool.causes
-                    .iter_mut()
-                    .for_each(|cause| trace(&mut cause.place));
-            }
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::{Assessment, Category, Summary};
 use crate::ops::changed_files::ChangedFile;
+use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
     self, ChangeMatrix, ChangeReport, DiffReport, ReportEntry, ReportFinding,
 };
@@ -102,8 +103,8 @@ impl CheckReport {
     }
 
     /// Returns the findings for the CI formats of `cpcap lint`.
-    pub(crate) fn annotations(&self, sources: &Sources) -> LintOutcome {
-        diff::build_annotations(&self.findings, sources)
+    pub(crate) fn annotations(&self, format: FindingFormat, sources: &Sources) -> LintOutcome {
+        diff::build_annotations(&self.findings, format, sources)
     }
 }
 

@@ -4,13 +4,15 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::impact::AffectedPool;
+use crate::analysis::source_map::SourceMap;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::qualified_name;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{Place, Sources, Span};
+use crate::base::source::Sources;
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::{AssessedItem, Category};
+use crate::output::findings::FindingFormat;
 
 /// An item of an assessment in the form of a finding.
 #[derive(Clone, Debug)]
@@ -104,7 +106,19 @@ impl ReportFinding {
         }
     }
 
-    fn annotation(&self, sources: &Sources) -> Finding {
+    fn is_caused_by_change(&self) -> bool {
+        matches!(
+            self.category,
+            Category::Error
+                | Category::Risk
+                | Category::Denied
+                | Category::Accepted
+                | Category::Nodes
+                | Category::Warning
+        )
+    }
+
+    fn annotation(&self, format: FindingFormat, map: &SourceMap<'_>, sources: &Sources) -> Finding {
         let mut finding = Finding {
             cause: None,
             follows: false,
@@ -118,14 +132,20 @@ impl ReportFinding {
         if matches!(self.category, Category::Existing | Category::Blocker) {
             finding.message += " (already in the base)";
         }
-        // CI services can only annotate files that exist in the repository.
-        if let Some([entry, ..]) = sources.get(finding.place.file).rendered_from() {
+        finding.place = map.trace(finding.place).unwrap_or(finding.place);
+        // These services show an annotation in the diff only if it is on a line of the diff.
+        let is_shown_in_diff = matches!(
+            format,
+            FindingFormat::Github | FindingFormat::Gitlab | FindingFormat::Sarif
+        );
+        if is_shown_in_diff
+            && self.is_caused_by_change()
+            && let Some(line) = map.find_causing_line(&finding)
+            && line != finding.place
+        {
             finding.message += &format!(" (at {})", sources.place_of(finding.place));
-            finding.place = Place {
-                file: *entry,
-                span: Span::at(0),
-            };
-            finding.related.retain(|label| label.place != finding.place);
+            finding.fix.take_if(|_| line.file != finding.place.file);
+            finding.place = line;
         }
         finding
             .message
@@ -135,8 +155,15 @@ impl ReportFinding {
 }
 
 /// Converts findings for the CI formats. Exactly those that fail the check are errors.
-pub(crate) fn build_annotations(findings: &[ReportFinding], sources: &Sources) -> LintOutcome {
-    let findings = findings.iter().map(|finding| finding.annotation(sources));
+pub(crate) fn build_annotations(
+    findings: &[ReportFinding],
+    format: FindingFormat,
+    sources: &Sources,
+) -> LintOutcome {
+    let map = SourceMap::new(sources);
+    let findings = findings
+        .iter()
+        .map(|finding| finding.annotation(format, &map, sources));
     let mut outcome = LintOutcome {
         findings: findings.collect(),
         ..LintOutcome::default()

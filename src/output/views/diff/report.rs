@@ -259,7 +259,7 @@ impl<'a> ReportContext<'a> {
         };
         ReportEntry {
             marker,
-            location: self.sources.place_of(object.item.name_at()),
+            location: self.sources.place_of(object.place()),
             ..ReportEntry::new(category, "", text)
         }
     }

@@ -1,12 +1,13 @@
 //! Everything that a comparison finds. [`Diff`] is the part that the library exposes.
 
+mod locations;
+
 use std::ops::Deref;
 
 use crate::analysis::impact::{Change, ShootRisk};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{Place, Sources};
+use crate::base::source::Place;
 use crate::ops::diff::field_edits::FieldEdit;
 use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 
@@ -37,6 +38,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub other_edits: Vec<FieldEdit>,
     /// Whether the node plan has an entry for the modification of this object.
     pub affects_nodes: bool,
+    /// The source line of the object's name, if that is in rendered text.
+    pub origin: Option<Place>,
 }
 
 /// A changed object with its details.
@@ -51,26 +54,14 @@ impl<'a> Comparison<'a> {
         let objects = self.diff.objects.iter().zip(&self.details);
         objects.map(|(object, details)| ComparedObject { object, details })
     }
-
-    /// Moves the locations in rendered text to their Helm or Kustomize sources.
-    pub(super) fn trace_details(&mut self, sources: &Sources) {
-        let mut map = SourceMap::new(sources);
-        let mut trace = |place: &mut Place| *place = map.trace(*place).unwrap_or(*place);
-        for details in &mut self.details {
-            let changes = details.changes.iter_mut();
-            let changes = changes.flat_map(|change| change.old.iter_mut().chain(&mut change.new));
-            let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
-            let fields = details
-                .unanalyzed
-                .iter_mut()
-                .chain(&mut details.other_edits);
-            let fields = fields.map(|field| &mut field.place);
-            changes.chain(risks).chain(fields).for_each(&mut trace);
-        }
-    }
 }
 
 impl ComparedObject<'_> {
+    /// The location of the object's name in a source file.
+    pub(crate) fn place(self) -> Place {
+        self.details.origin.unwrap_or_else(|| self.item.name_at())
+    }
+
     pub(crate) fn is_shoot(self) -> bool {
         self.item.object.kind == ObjectKind::Shoot
     }

@@ -1,0 +1,146 @@
+//! Parses, compares and indexes each file at most once, and only if a location needs it.
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::hash::Hash;
+use std::rc::Rc;
+
+use super::changed_lines::ChangedLines;
+use super::index::SourceIndex;
+use super::rendered_value::{RenderedValue, Word};
+use super::value_edits::{EditedValue, find_edited_values};
+use crate::base::source::{FileChange, FileId, Place, Sources};
+use crate::base::yaml::{self, Tree, YamlDocument};
+
+/// With more inputs than this, the manifests of other objects are not searched.
+const MAX_INPUTS: usize = 32;
+
+struct Cache<K, V>(RefCell<HashMap<K, Rc<V>>>);
+
+impl<K: Hash + Eq, V> Cache<K, V> {
+    fn new() -> Self {
+        Self(RefCell::default())
+    }
+
+    fn get(&self, key: K, compute: impl FnOnce() -> V) -> Rc<V> {
+        let known = self.0.borrow().get(&key).cloned();
+        known.unwrap_or_else(|| {
+            let value = Rc::new(compute());
+            self.0.borrow_mut().insert(key, Rc::clone(&value));
+            value
+        })
+    }
+}
+
+/// A long list of inputs, by the objects that they can contribute to.
+#[derive(Default)]
+struct InputGroups {
+    shared: Vec<FileId>,
+    changed: Vec<FileId>,
+    by_object: HashMap<Word, Vec<FileId>>,
+}
+
+pub(super) struct FileCache<'s> {
+    pub sources: &'s Sources,
+    documents: Cache<FileId, Vec<YamlDocument<'s>>>,
+    lines: Cache<FileId, ChangedLines<'s>>,
+    edits: Cache<FileId, Vec<EditedValue>>,
+    indexes: Cache<FileId, SourceIndex>,
+    /// The objects of a job share one list of inputs, so its address serves as the key.
+    groups: Cache<usize, InputGroups>,
+}
+
+impl<'s> FileCache<'s> {
+    pub(super) fn new(sources: &'s Sources) -> Self {
+        Self {
+            sources,
+            documents: Cache::new(),
+            lines: Cache::new(),
+            edits: Cache::new(),
+            indexes: Cache::new(),
+            groups: Cache::new(),
+        }
+    }
+
+    pub(super) fn documents(&self, file: FileId) -> Rc<Vec<YamlDocument<'s>>> {
+        let text = self.sources.get(file).text();
+        self.documents.get(file, || yaml::read(text))
+    }
+
+    /// Passes the document that contains `place` to `read`.
+    pub(super) fn with_tree<T>(
+        &self,
+        place: Place,
+        read: impl FnOnce(&Tree<'s>) -> Option<T>,
+    ) -> Option<T> {
+        let documents = self.documents(place.file);
+        let next = documents.partition_point(|document| document.span.start <= place.span.start);
+        read(&documents.get(next.checked_sub(1)?)?.tree)
+    }
+
+    pub(super) fn lines(&self, file: FileId) -> Rc<ChangedLines<'s>> {
+        self.lines
+            .get(file, || ChangedLines::new(self.sources, file))
+    }
+
+    /// The edited values of a modified file, given as either revision.
+    pub(super) fn edits(&self, file: FileId) -> Option<Rc<Vec<EditedValue>>> {
+        let (old, new) = match self.sources.change_of(file)? {
+            FileChange::Before { new } => (file, new),
+            FileChange::After { old } => (old, file),
+            FileChange::Added | FileChange::Removed => return None,
+        };
+        let compare = || find_edited_values(&self.documents(old), &self.documents(new));
+        Some(self.edits.get(new, compare))
+    }
+
+    pub(super) fn index(&self, file: FileId) -> Rc<SourceIndex> {
+        let text = self.sources.get(file).text();
+        self.indexes
+            .get(file, || SourceIndex::new(text, &self.lines(file)))
+    }
+
+    /// Returns the inputs that can contribute to the object of `value`.
+    pub(super) fn select_inputs(
+        &self,
+        inputs: &[FileId],
+        value: &RenderedValue<'_>,
+    ) -> Vec<FileId> {
+        if inputs.len() <= MAX_INPUTS {
+            return inputs.to_vec();
+        }
+        let groups = self
+            .groups
+            .get(inputs.as_ptr().addr(), || self.group(inputs));
+        let find = |name: &Word| groups.by_object.get(name);
+        let mut selected = groups.shared.clone();
+        match find(&value.object_name) {
+            Some(files) => selected.extend(files),
+            None => selected.extend(value.name_parts.iter().filter_map(find).flatten()),
+        }
+        // A patch with a target selector can have any name.
+        if groups.changed.len() <= MAX_INPUTS {
+            selected.extend(&groups.changed);
+        }
+        selected.sort_unstable();
+        selected.dedup();
+        selected
+    }
+
+    fn group(&self, inputs: &[FileId]) -> InputGroups {
+        let mut groups = InputGroups::default();
+        for &file in inputs {
+            let index = self.index(file);
+            groups
+                .shared
+                .extend(index.has_shared_values.then_some(file));
+            groups
+                .changed
+                .extend(self.sources.change_of(file).map(|_| file));
+            for name in &index.object_names {
+                groups.by_object.entry(*name).or_default().push(file);
+            }
+        }
+        groups
+    }
+}

@@ -1,0 +1,351 @@
+//! Traces a location in a manifest to the source line that produces it, or that changed it.
+//!
+//! Helm and Kustomize do not record where a value came from, so `origins` compares its text and
+//! surroundings with the scalars in the renderer's inputs. Between two revisions of a repository,
+//! the diff is further evidence: `value_edits` finds what changed in the manifest, and an edited
+//! value comes from one of the `changed_lines`.
+
+mod causing_line;
+mod changed_lines;
+mod files;
+mod index;
+mod origins;
+mod rendered_value;
+mod value_edits;
+mod wrapper;
+
+use std::cmp::Reverse;
+
+use crate::base::finding::{Finding, Label};
+use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
+
+use files::FileCache;
+use origins::{OriginSearch, start_of};
+use rendered_value::{RenderedValue, find_scalar_value, list_enclosures};
+use value_edits::{EditedValue, Extent};
+
+pub(crate) struct SourceMap<'s> {
+    sources: &'s Sources,
+    files: FileCache<'s>,
+    /// Whether the diff is used, and every location is traced to its most likely origin.
+    uses_diff: bool,
+}
+
+/// How far from a location an edit is searched for.
+#[derive(Clone, Copy, PartialEq)]
+enum Reach {
+    /// Only in the entry that the location names.
+    Entry,
+    /// Also around it, if there is only one.
+    Surroundings,
+}
+
+impl<'s> SourceMap<'s> {
+    pub(crate) fn new(sources: &'s Sources) -> Self {
+        Self {
+            uses_diff: sources.has_revisions(),
+            ..Self::exact(sources)
+        }
+    }
+
+    /// Traces only the values whose origin is certain, for output that quotes the source.
+    pub(crate) fn exact(sources: &'s Sources) -> Self {
+        Self {
+            sources,
+            files: FileCache::new(sources),
+            uses_diff: false,
+        }
+    }
+
+    /// Moves a finding in rendered text to its origin, or else adds the source as a related
+    /// location. A finding about a removed entry moves to the place of the removal.
+    pub(crate) fn relocate(&self, finding: &mut Finding) {
+        let place = finding.place;
+        let inputs = self.sources.get(place.file).rendered_from();
+        let origin = self.find_rejected_removal(finding).or_else(|| {
+            inputs?;
+            // A key would be traced to the base, even if a patch changes what is below it.
+            let is_key = self
+                .sources
+                .get(place.file)
+                .text()
+                .get(place.span.range().end..);
+            let is_key = is_key.is_some_and(|rest| rest.starts_with(':'));
+            let edit = is_key.then(|| self.find_edit(place, &[], Reach::Entry));
+            edit.flatten().or_else(|| self.trace(place))
+        });
+        for label in &mut finding.related {
+            label.place = self.trace(label.place).unwrap_or(label.place);
+        }
+        if let Some(cause) = &mut finding.cause {
+            cause.place = self.trace(cause.place).unwrap_or(cause.place);
+        }
+        finding.fix.take_if(|_| inputs.is_some());
+        match origin {
+            Some(origin) => finding.place = origin,
+            None => finding
+                .related
+                .extend(self.find_entry_file(place).map(|file| Label {
+                    place: start_of(file),
+                    text: "rendered from this file".to_owned(),
+                })),
+        }
+    }
+
+    /// Returns the origin of a rendered key or value, in the same revision if it is in the base.
+    pub(crate) fn trace(&self, place: Place) -> Option<Place> {
+        if let Some(outer) = self.unwrap_inline(place) {
+            return self.trace(outer).or(Some(outer));
+        }
+        if !self.uses_diff {
+            // The lines around an embedded string may be secret.
+            if self.sources.get(place.file).embedding.is_some() {
+                return None;
+            }
+            return self.search(place, place.file, |search, path| {
+                search.find_certain(path.last()?)
+            });
+        }
+        let origin = self.find_likely_origin(place);
+        let origin = origin.or_else(|| self.find_entry_file(place).map(start_of))?;
+        Some(self.narrow(origin))
+    }
+
+    /// Returns the changed source line that a location stands for, or else its origin. If the entry
+    /// at `place` has several edits, the one to the earliest of `fields` is chosen.
+    pub(crate) fn locate_edit(&self, place: Place, fields: &[&str]) -> Place {
+        let edit = self.find_edit(place, fields, Reach::Surroundings);
+        edit.or_else(|| self.trace(place)).unwrap_or(place)
+    }
+
+    /// Returns the line of the new revision at which something of the base is removed or replaced.
+    pub(crate) fn locate_removal(&self, old: Place) -> Option<Place> {
+        let old = self.unwrap_inline(old).unwrap_or(old);
+        let change = self.sources.change_of(old.file)?;
+        if !self.uses_diff || !change.is_in_base() {
+            return None;
+        }
+        self.find_deleted_origin(old).or_else(|| {
+            let FileChange::Before { new } = change else {
+                return None;
+            };
+            self.search(old, new, |search, path| search.guess_edit(path.last()?))
+        })
+    }
+
+    /// Returns the line that replaces the origin of `old`, if the change deletes that.
+    fn find_deleted_origin(&self, old: Place) -> Option<Place> {
+        let origin = self.trace(old).unwrap_or(old);
+        let FileChange::Before { new } = self.sources.change_of(origin.file)? else {
+            return None;
+        };
+        let lines = self.files.lines(origin.file);
+        let span = lines.find_replacement(origin.span, self.sources.get(new))?;
+        Some(Place { file: new, span })
+    }
+
+    /// Locates the removed entry that a finding about its list refers to.
+    fn find_rejected_removal(&self, finding: &Finding) -> Option<Place> {
+        let [place, old] = [finding.place, finding.related.first()?.place]
+            .map(|place| self.unwrap_inline(place).unwrap_or(place));
+        let is_removed = self.sources.change_of(old.file)?
+            == FileChange::Before { new: place.file }
+            && !self.is_edited(place)
+            && self.is_edited(old);
+        self.locate_removal(Some(old).filter(|_| is_removed)?)
+    }
+
+    fn find_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Option<Place> {
+        let place = self.unwrap_inline(place).unwrap_or(place);
+        let old_file = match self
+            .sources
+            .change_of(place.file)
+            .filter(|_| self.uses_diff)?
+        {
+            FileChange::After { old } => old,
+            FileChange::Before { .. } => return self.locate_removal(place),
+            FileChange::Added | FileChange::Removed => return None,
+        };
+        if self.is_edited(place) {
+            return Some(self.locate_new_value(place));
+        }
+        let edits = self.files.edits(place.file)?;
+        let enclosures = self
+            .files
+            .with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
+        let mut is_in_item = true;
+        for enclosure in enclosures {
+            if reach == Reach::Entry && !enclosure.is_named {
+                break;
+            }
+            let inside: Vec<&EditedValue> = edits
+                .iter()
+                .filter(|edit| {
+                    let span = edit.new.map(|new| new.whole).or(edit.parent);
+                    span.is_some_and(|span| contains(enclosure.span, span))
+                })
+                .collect();
+            let best = inside
+                .iter()
+                .min_by_key(|edit| (Reverse(rate_field(&edit.key, fields)), edit.new.is_none()));
+            if let Some(edit) = best {
+                let is_requested = is_in_item && rate_field(&edit.key, fields).is_some();
+                if !(enclosure.is_named || is_requested || inside.len() == 1) {
+                    break;
+                }
+                return self.locate_value_edit(edit, old_file, place.file);
+            }
+            is_in_item &= !enclosure.is_item;
+        }
+        None
+    }
+
+    fn locate_value_edit(&self, edit: &EditedValue, old: FileId, new: FileId) -> Option<Place> {
+        let at = |file, extent: Extent| Place {
+            file,
+            span: extent.focus,
+        };
+        match edit.new {
+            Some(extent) => Some(self.locate_new_value(at(new, extent))),
+            None => self.locate_removal(at(old, edit.old?)),
+        }
+    }
+
+    fn locate_new_value(&self, place: Place) -> Place {
+        self.trace(place).unwrap_or_else(|| self.narrow(place))
+    }
+
+    /// Whether the change adds, removes or replaces the value at `place`.
+    fn is_edited(&self, place: Place) -> bool {
+        let Some(change) = self.sources.change_of(place.file) else {
+            return false;
+        };
+        self.files.edits(place.file).is_none_or(|edits| {
+            let side = |edit: &EditedValue| {
+                if change.is_in_base() {
+                    edit.old
+                } else {
+                    edit.new
+                }
+            };
+            edits.iter().any(|edit| covers(side(edit), place))
+        })
+    }
+
+    fn find_likely_origin(&self, place: Place) -> Option<Place> {
+        self.sources.get(place.file).rendered_from()?;
+        let value = self
+            .files
+            .with_tree(place, |tree| find_scalar_value(tree, place.span));
+        let place = value.map_or(place, |span| Place { span, ..place });
+        let is_edited = self.is_edited(place);
+        self.search(place, place.file, |search, path| {
+            let origin = search.find_likely(path.last()?, is_edited);
+            if is_edited && !origin.is_some_and(|origin| origin.is_edited) {
+                let edit = match self.sources.change_of(place.file) {
+                    Some(FileChange::After { old }) => self
+                        .find_removed_override(place, old)
+                        .or_else(|| search.guess_edit(path.last()?)),
+                    Some(FileChange::Added) if origin.is_none() => search.guess_edit(path.last()?),
+                    _ => None,
+                };
+                if edit.is_some() {
+                    return edit;
+                }
+            }
+            let mut enclosing = path.iter().rev();
+            let origin =
+                origin.or_else(|| enclosing.find_map(|value| search.find_likely(value, is_edited)));
+            origin.map(|origin| origin.place)
+        })
+    }
+
+    /// Locates the deleted line that set the previous value, and so hid a default.
+    fn find_removed_override(&self, place: Place, old: FileId) -> Option<Place> {
+        let edits = self.files.edits(place.file)?;
+        let edit = edits.iter().find(|edit| covers(edit.new, place))?;
+        self.find_deleted_origin(Place {
+            file: old,
+            span: edit.old?.focus,
+        })
+    }
+
+    /// Searches the inputs of `rendered` for the scalar at `place`, and for what encloses it.
+    fn search<T>(
+        &self,
+        place: Place,
+        rendered: FileId,
+        find: impl FnOnce(&OriginSearch<'_, 's>, &[RenderedValue<'_>]) -> Option<T>,
+    ) -> Option<T> {
+        let source = self.sources.get(rendered);
+        let inputs = source.rendered_from().filter(|inputs| !inputs.is_empty())?;
+        let wrapper = self.find_plain_wrapper(rendered).map(|file| [file]);
+        let inputs = wrapper.as_ref().map_or(inputs, |wrapper| wrapper);
+        self.files.with_tree(place, |tree| {
+            let path = RenderedValue::list_path(tree, place.span.start);
+            find(
+                &OriginSearch::new(&self.files, source, inputs, path.last()?),
+                &path,
+            )
+        })
+    }
+
+    /// Returns the file that has a manifest in a string. Its input is only an empty copy of that.
+    fn find_plain_wrapper(&self, embedded: FileId) -> Option<FileId> {
+        let source = self.sources.get(embedded);
+        let (Some(Embedding::Text), Some([copy])) = (source.embedding, source.rendered_from())
+        else {
+            return None;
+        };
+        let name = self.sources.get(*copy).name();
+        let mut files = self.sources.iter();
+        let wrapper = files.find(|(_, other)| other.name() == name && !other.text().is_empty());
+        wrapper.map(|(file, _)| file).filter(|_| self.uses_diff)
+    }
+
+    /// Returns the template that produces a rendered object, or else the entry file of its job.
+    fn find_entry_file(&self, place: Place) -> Option<FileId> {
+        let entry = *self.sources.get(place.file).rendered_from()?.first()?;
+        let template = self.search(place, place.file, |search, _| search.template);
+        Some(template.unwrap_or(entry))
+    }
+
+    /// Maps a location in an inline manifest to the object that contains it.
+    fn unwrap_inline(&self, place: Place) -> Option<Place> {
+        let Some(Embedding::Inline(Place { file, span })) = self.sources.get(place.file).embedding
+        else {
+            return None;
+        };
+        let documents = self.files.documents(file);
+
+        let span = self.files.with_tree(place, |tree| {
+            wrapper::locate_in_wrapper(tree, place.span, &documents, span)
+        })?;
+        Some(Place { file, span })
+    }
+
+    fn narrow(&self, place: Place) -> Place {
+        let span = self.files.lines(place.file).narrow(place.span);
+        Place { span, ..place }
+    }
+}
+
+fn contains(outer: Span, inner: Span) -> bool {
+    outer.start <= inner.start && inner.end <= outer.end
+}
+
+fn covers(extent: Option<Extent>, place: Place) -> bool {
+    extent.is_some_and(|extent| extent.whole.range().contains(&place.span.range().start))
+}
+
+/// Rates how well the key of an edit matches one of the field paths. Higher is better.
+fn rate_field(key: &str, fields: &[&str]) -> Option<(bool, Reverse<usize>)> {
+    let matches = fields.iter().enumerate().filter_map(|(rank, field)| {
+        let is_last = field
+            .strip_suffix(key)
+            .is_some_and(|parent| parent.is_empty() || parent.ends_with('.'));
+        let is_part = field.split(['.', '[']).any(|part| part == key);
+        (is_last || is_part).then_some((is_last, Reverse(rank)))
+    });
+    matches.max()
+}

@@ -1,0 +1,236 @@
+//! Chooses the line in a renderer's inputs that a rendered value comes from.
+
+use super::files::FileCache;
+use super::index::{ContextFit, SourceScalar};
+use super::rendered_value::{RenderedValue, Word};
+use crate::base::source::{FileChange, FileId, Place, Source, Span};
+
+/// Shorter values are too common to be recognized under a different key, or as part of another.
+const MIN_DISTINCTIVE_LENGTH: usize = 5;
+const SAME_KEY_SCORE: i32 = 4;
+const SAME_TEXT_SCORE: i32 = 6;
+/// How many changed lines of a file that cannot be parsed are searched for a value.
+const MAX_SEARCHED_LINES: usize = 1000;
+
+/// The inputs of one rendered object.
+pub(super) struct OriginSearch<'c, 's> {
+    files: &'c FileCache<'s>,
+    /// In order of precedence, as far as that is known.
+    inputs: Vec<FileId>,
+    /// The Helm template that produces the object.
+    pub template: Option<FileId>,
+}
+
+/// A source scalar that has the text of a rendered one.
+#[derive(Clone, Copy)]
+pub(super) struct Origin {
+    pub place: Place,
+    pub is_edited: bool,
+    has_same_key: bool,
+    fit: ContextFit,
+}
+
+impl Origin {
+    fn score(self) -> i32 {
+        self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key)
+    }
+}
+
+impl<'c, 's> OriginSearch<'c, 's> {
+    pub(super) fn new(
+        files: &'c FileCache<'s>,
+        rendered: &Source,
+        inputs: &[FileId],
+        value: &RenderedValue<'_>,
+    ) -> Self {
+        let path = |file: FileId| files.sources.get(file).path();
+        let mut inputs = files.select_inputs(inputs, value);
+        // The entry file comes first, and later values files override earlier ones.
+        if let Some(others) = inputs.get_mut(1..) {
+            others.reverse();
+        }
+        let template = find_template(rendered, &inputs, files);
+        if let Some(template) = template
+            && let Some((chart, _)) = path(template).rsplit_once("/templates/")
+        {
+            let directory = format!("{chart}/templates/");
+            inputs.retain(|file| {
+                *file == template
+                    || !path(*file).starts_with(&directory)
+                    || path(*file).ends_with(".tpl")
+            });
+        }
+        Self {
+            files,
+            inputs,
+            template,
+        }
+    }
+
+    fn list_origins(&self, value: &RenderedValue<'_>) -> Vec<Origin> {
+        // A JSON patch has its payload under `value`.
+        let keys = [value.key, "value"].map(|key| Some(Word::new(key)));
+        let (mut origins, mut has_manifest) = (Vec::new(), false);
+        for &file in &self.inputs {
+            let index = self.files.index(file);
+            has_manifest |= index.object_names.contains(&value.object_name);
+            let is_metadata = self.is_chart_metadata(file);
+            origins.extend(index.find_equal(value).filter_map(|scalar| {
+                // Helm values may hold a list as a map from names to items.
+                let is_name = scalar.is_key && matches!(value.key, "name" | "version");
+                if scalar.is_key != value.is_key && !is_name {
+                    return None;
+                }
+                Some(Origin {
+                    place: Place {
+                        file,
+                        span: scalar.span,
+                    },
+                    is_edited: scalar.is_edited,
+                    has_same_key: !is_metadata && (is_name || keys.contains(&scalar.key)),
+                    fit: index.rate(scalar, value)?,
+                })
+            }));
+        }
+        origins
+            .retain(|origin| origin.is_edited || !(has_manifest && origin.fit.is_in_other_object));
+        origins
+    }
+
+    /// Returns the origin that fits better than any other.
+    pub(super) fn find_certain(&self, value: &RenderedValue<'_>) -> Option<Place> {
+        let mut origins = self.list_origins(value);
+        let is_distinctive = origins.len() == 1 && value.text.len() >= MIN_DISTINCTIVE_LENGTH;
+        origins.retain(|origin| {
+            !origin.fit.is_in_other_item && (origin.has_same_key || is_distinctive)
+        });
+        // A patch repeats the keys of its base.
+        if !value.is_key {
+            let best = origins.iter().map(|origin| origin.score()).max()?;
+            origins.retain(|origin| origin.score() == best);
+        }
+        (origins.len() == 1).then(|| origins[0].place)
+    }
+
+    /// Returns the most likely origin. If the change edits the value, that is on a changed line.
+    pub(super) fn find_likely(&self, value: &RenderedValue<'_>, is_edited: bool) -> Option<Origin> {
+        let is_distinctive = value.text.len() >= MIN_DISTINCTIVE_LENGTH;
+        let origins = self.list_origins(value).into_iter().filter(|origin| {
+            is_edited && origin.is_edited
+                || !origin.fit.is_in_other_item
+                    && (origin.has_same_key || is_distinctive || origin.fit.score > 0)
+        });
+        origins.rev().max_by_key(|origin| {
+            let is_confirmed = is_edited && origin.is_edited;
+            (!origin.fit.is_in_other_item, is_confirmed, origin.score())
+        })
+    }
+
+    /// Returns the changed line that most likely causes an edit of `value`, which a template
+    /// computes, or which a switch or a patch adds or removes. The inputs are the new ones.
+    pub(super) fn guess_edit(&self, value: &RenderedValue<'_>) -> Option<Place> {
+        let rated = self.rate_edits(value);
+        let related = rated.filter(|(score, _)| *score > 0);
+        let first_line = |file: &FileId| self.find_changed_line(*file, value);
+        // A new chart version accompanies many changes, and causes few.
+        let others = self
+            .inputs
+            .iter()
+            .filter(|file| !self.is_chart_metadata(**file));
+        related
+            .map(|(_, place)| place)
+            .or_else(|| self.template.as_ref().and_then(first_line))
+            .or(rated.map(|(_, place)| place))
+            .or_else(|| others.chain(&self.inputs).find_map(first_line))
+    }
+
+    /// Returns the added or deleted scalar that fits best, with its score.
+    fn rate_edits(&self, value: &RenderedValue<'_>) -> Option<(i32, Place)> {
+        let sources = self.files.sources;
+        let mut best: Option<(i32, Place)> = None;
+        for &file in self
+            .inputs
+            .iter()
+            .filter(|file| !self.is_chart_metadata(**file))
+        {
+            let old = match sources.change_of(file) {
+                Some(FileChange::After { old }) => Some(old),
+                Some(_) => None,
+                None => continue,
+            };
+            for revision in std::iter::once(file).chain(old) {
+                let index = self.files.index(revision);
+                let rated = index.find_edited(value).filter_map(|scalar| {
+                    let fit = index
+                        .rate(scalar, value)
+                        .filter(|fit| !fit.is_in_other_item)?;
+                    let text = sources.get(revision).slice(scalar.span);
+                    Some((
+                        fit.score + rate_resemblance(scalar, text, value),
+                        scalar.span,
+                    ))
+                });
+                for (score, span) in rated {
+                    if best.is_some_and(|(known, _)| known >= score) {
+                        continue;
+                    }
+                    let lines = self.files.lines(revision);
+                    let span = match revision == file {
+                        true => Some(lines.narrow(span)),
+                        false => lines.find_replacement(span, sources.get(file)),
+                    };
+                    best = span.map(|span| (score, Place { file, span })).or(best);
+                }
+            }
+        }
+        best
+    }
+
+    /// Returns a changed line of a file, preferably one that mentions `value`.
+    fn find_changed_line(&self, file: FileId, value: &RenderedValue<'_>) -> Option<Place> {
+        let (lines, source) = (self.files.lines(file), self.files.sources.get(file));
+        let mentioning = |word: &str| {
+            let mut spans = lines.lines().take(MAX_SEARCHED_LINES);
+            spans.find(|span| source.slice(*span).contains(word))
+        };
+        let span = mentioning(value.key).or_else(|| mentioning(value.text));
+        let span = span.or_else(|| lines.lines().next())?;
+        Some(Place { file, span })
+    }
+
+    fn is_chart_metadata(&self, file: FileId) -> bool {
+        self.files.sources.get(file).path().ends_with("/Chart.yaml")
+    }
+}
+
+fn rate_resemblance(scalar: &SourceScalar, written: &str, value: &RenderedValue<'_>) -> i32 {
+    let written = written.trim_matches(['"', '\'']);
+    let is_part = written.len() >= MIN_DISTINCTIVE_LENGTH && value.text.contains(written);
+    let is_patch_path = written.starts_with('/') && written.rsplit('/').next() == Some(value.key);
+    let has_same_text = scalar.text == Word::new(value.text) || is_part || is_patch_path;
+    SAME_TEXT_SCORE * i32::from(has_same_text)
+        + SAME_KEY_SCORE * i32::from(scalar.key == Some(Word::new(value.key)))
+}
+
+/// Finds the template that Helm names in the comment `# Source: CHART/templates/FILE`.
+fn find_template(rendered: &Source, inputs: &[FileId], files: &FileCache<'_>) -> Option<FileId> {
+    let name = rendered.text().lines().next()?.strip_prefix("# Source: ")?;
+    let suffix = &name[name.find("/templates/")?..];
+    let path = |file: &FileId| files.sources.get(*file).path();
+    let templates = inputs
+        .iter()
+        .copied()
+        .filter(|file| path(file).ends_with(suffix));
+    // A chart and its dependency may have templates of the same name.
+    templates.max_by_key(|file| {
+        let pairs = path(file).rsplit('/').zip(name.rsplit('/'));
+        pairs.take_while(|(left, right)| left == right).count()
+    })
+}
+
+pub(super) fn start_of(file: FileId) -> Place {
+    Place {
+        file,
+        span: Span::at(0),
+    }
+}

@@ -1,0 +1,202 @@
+//! A key or value in a manifest, with what distinguishes it from equal ones.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use crate::base::source::Span;
+use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+
+/// A name with more parts than this is only recognized as a whole.
+const MAX_NAME_PARTS: usize = 8;
+
+/// The hash of a scalar's text, which keeps an index small and independent of the parsed text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Word(u64);
+
+impl Word {
+    pub(super) fn new(text: &str) -> Self {
+        let mut hasher = DefaultHasher::new();
+        text.hash(&mut hasher);
+        Self(hasher.finish())
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct RenderedValue<'t> {
+    pub text: &'t str,
+    pub is_key: bool,
+    /// The key of a value, or a key itself.
+    pub key: &'t str,
+    pub kind: Word,
+    pub object_name: Word,
+    /// The keys on the way to the value.
+    pub keys: Vec<Word>,
+    /// The namespace, the provider, and the names or versions of the enclosing maps.
+    pub names: Vec<Word>,
+    /// The object's name without possible prefixes and suffixes.
+    pub name_parts: Vec<Word>,
+}
+
+impl<'t> RenderedValue<'t> {
+    /// Returns the scalar at `offset`, preceded by the keys and names that enclose it.
+    pub(super) fn list_path(tree: &'t Tree<'_>, offset: u32) -> Vec<Self> {
+        let Some(mut node) = tree.root() else {
+            return Vec::new();
+        };
+        let mut value = Self::for_object(tree, node);
+        let mut path = Vec::new();
+        for step in tree.way_to(offset) {
+            match step {
+                TreeStep::Key(key) => {
+                    value.key = tree.key(key);
+                    path.push(value.with_text(value.key, true));
+                    let entry = tree.get(node, value.key);
+                    let Some(entry) = entry.filter(|_| offset >= tree.span(key).end) else {
+                        return path;
+                    };
+                    value.keys.push(Word::new(value.key));
+                    node = entry.value;
+                    let name = tree.get(node, "name");
+                    value
+                        .names
+                        .extend(name.map(|name| Word::new(tree.key(name.value))));
+                }
+                TreeStep::Item(_, item) => {
+                    node = item;
+                    if let Some(identity) = find_identity(tree, item) {
+                        value.names.push(Word::new(tree.key(identity)));
+                        let key = tree.get(item, "name").map_or("version", |_| "name");
+                        let name = value.with_text(tree.key(identity), false);
+                        path.push(Self { key, ..name });
+                    }
+                }
+            }
+        }
+        if !is_collection(tree, node) {
+            path.push(value.with_text(tree.key(node), false));
+        }
+        path
+    }
+
+    fn for_object(tree: &'t Tree<'_>, root: NodeId) -> Self {
+        let field = |path: &[&str]| {
+            let mut keys = path.iter();
+            let node = keys.try_fold(root, |node, key| Some(tree.get(node, key)?.value));
+            node.map(|node| tree.key(node))
+        };
+        let name = field(&["metadata", "name"]).unwrap_or_default();
+        let names = [
+            field(&["metadata", "namespace"]),
+            field(&["spec", "type"]),
+            field(&["spec", "provider", "type"]),
+        ];
+        Self {
+            text: "",
+            is_key: false,
+            key: "",
+            kind: Word::new(field(&["kind"]).unwrap_or_default()),
+            object_name: Word::new(name),
+            keys: Vec::new(),
+            names: names.into_iter().flatten().map(Word::new).collect(),
+            name_parts: split_name(name),
+        }
+    }
+
+    fn with_text(&self, text: &'t str, is_key: bool) -> Self {
+        Self {
+            text,
+            is_key,
+            ..self.clone()
+        }
+    }
+
+    /// The words that can name an enclosing map in a source file.
+    pub(super) fn labels(&self) -> impl Iterator<Item = Word> {
+        let names = self.names.iter().chain(&self.name_parts).copied();
+        names.chain([self.object_name])
+    }
+}
+
+fn split_name(name: &str) -> Vec<Word> {
+    let parts: Vec<&str> = name.split('-').collect();
+    if parts.len() > MAX_NAME_PARTS {
+        return Vec::new();
+    }
+    let runs = (1..parts.len()).flat_map(|length| parts.windows(length));
+    runs.map(|run| Word::new(&run.join("-"))).collect()
+}
+
+/// A part of a manifest that a location can stand for.
+pub(super) struct Enclosure {
+    pub span: Span,
+    pub is_item: bool,
+    /// Whether the location is its key, its name or its start.
+    pub is_named: bool,
+}
+
+/// Lists the map entries and list items around `offset`, innermost first.
+pub(super) fn list_enclosures(tree: &Tree<'_>, offset: u32) -> Vec<Enclosure> {
+    let mut enclosures = Vec::new();
+    let mut node = tree.root();
+    for step in tree.way_to(offset) {
+        match step {
+            TreeStep::Key(key) => {
+                let entry = node.and_then(|node| tree.get(node, tree.key(key)));
+                node = entry.map(|entry| entry.value);
+                let value = node.unwrap_or(key);
+                enclosures.push(Enclosure {
+                    span: tree.span(key).to(tree.span(value)),
+                    is_item: false,
+                    is_named: offset <= tree.span(value).start,
+                });
+            }
+            TreeStep::Item(_, item) => {
+                node = Some(item);
+                let first_key = tree.entries(item).next().map(|entry| entry.key);
+                let mut names = [Some(item), first_key, find_identity(tree, item)].into_iter();
+                enclosures.push(Enclosure {
+                    span: tree.span(item),
+                    is_item: true,
+                    is_named: names.any(|name| name.is_some_and(|n| tree.span(n).start == offset)),
+                });
+            }
+        }
+    }
+    enclosures.reverse();
+    enclosures
+}
+
+/// Returns the value of the key at `span`, if that is a scalar.
+pub(super) fn find_scalar_value(tree: &Tree<'_>, span: Span) -> Option<Span> {
+    let mut node = tree.root()?;
+    let mut is_key = false;
+    for step in tree.way_to(span.start) {
+        (node, is_key) = match step {
+            TreeStep::Key(key) => (
+                tree.get(node, tree.key(key))?.value,
+                span.start < tree.span(key).end,
+            ),
+            TreeStep::Item(_, item) => (item, false),
+        };
+    }
+    let value = tree.span(node);
+    (is_key && !is_collection(tree, node) && !value.is_empty()).then_some(value)
+}
+
+/// Returns the name or version of a list item.
+pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
+    let entry = tree
+        .get(item, "name")
+        .or_else(|| tree.get(item, "version"))?;
+    let is_scalar = !is_collection(tree, entry.value) && !tree.span(entry.value).is_empty();
+    is_scalar.then_some(entry.value)
+}
+
+/// Returns a field of an object's `metadata`.
+pub(super) fn object_field<'t>(tree: &'t Tree<'_>, object: NodeId, key: &str) -> Option<&'t str> {
+    let metadata = tree.get(object, "metadata")?.value;
+    Some(tree.key(tree.get(metadata, key)?.value))
+}
+
+pub(super) fn is_collection(tree: &Tree<'_>, node: NodeId) -> bool {
+    matches!(tree.value(node), NodeValue::Mapping | NodeValue::Sequence)
+}

@@ -1,0 +1,214 @@
+//! The values that differ between two revisions of a file of manifests.
+//!
+//! A line diff cannot tell which list item an added line belongs to, so this compares the trees.
+
+use std::collections::{BTreeMap, HashMap};
+
+use super::rendered_value::{find_identity, is_collection, object_field};
+use crate::base::source::Span;
+use crate::base::yaml::{MappingEntry, NodeId, NodeValue, Tree, YamlDocument};
+
+/// An added, removed or replaced value.
+pub(super) struct EditedValue {
+    /// The nearest key.
+    pub key: String,
+    pub old: Option<Extent>,
+    pub new: Option<Extent>,
+    /// The collection in the new revision that has or had the value. `None` for a document.
+    pub parent: Option<Span>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Extent {
+    /// The value with its key.
+    pub whole: Span,
+    /// The scalar that stands for the value, such as the name of a list item.
+    pub focus: Span,
+}
+
+impl Extent {
+    fn of_node(tree: &Tree<'_>, node: NodeId) -> Self {
+        Self {
+            whole: tree.span(node),
+            focus: tree.span(find_focus(tree, node)),
+        }
+    }
+
+    fn of_entry(tree: &Tree<'_>, entry: MappingEntry) -> Self {
+        let (key, value) = (tree.span(entry.key), Self::of_node(tree, entry.value));
+        Self {
+            whole: key.to(value.whole),
+            focus: if value.focus.is_empty() {
+                key
+            } else {
+                value.focus
+            },
+        }
+    }
+}
+
+fn find_focus(tree: &Tree<'_>, node: NodeId) -> NodeId {
+    if tree.target(node) != node {
+        return node;
+    }
+    let first_value = || tree.entries(node).next().map(|entry| entry.value);
+    let child = find_identity(tree, node).or_else(first_value);
+    let child = child.or_else(|| tree.items(node).first().copied());
+    child.map_or(node, |child| find_focus(tree, child))
+}
+
+pub(super) fn find_edited_values(
+    old: &[YamlDocument<'_>],
+    new: &[YamlDocument<'_>],
+) -> Vec<EditedValue> {
+    let (mut before, after) = (index_objects(old), index_objects(new));
+    let is_single = before.len() == 1 && after.len() == 1;
+    let mut edits = Vec::new();
+    let document = |old, new| EditedValue {
+        key: String::new(),
+        old,
+        new,
+        parent: None,
+    };
+    for (identity, (new, new_root)) in after {
+        let counterpart = match is_single {
+            true => before.pop_first().map(|(_, root)| root),
+            false => before.remove(&identity),
+        };
+        match counterpart {
+            Some((old, old_root)) => {
+                let edits = &mut edits;
+                TreeComparer { old, new, edits }.compare(old_root, new_root, "", None);
+            }
+            None => edits.push(document(None, Some(Extent::of_node(new, new_root)))),
+        }
+    }
+    let removed = before.into_values();
+    edits.extend(removed.map(|(old, root)| document(Some(Extent::of_node(old, root)), None)));
+    edits
+}
+
+/// A name, with the number of earlier items that have the same one.
+type Identity<'t> = ([&'t str; 3], usize);
+
+fn number_repeats<'t>(
+    names: impl Iterator<Item = [&'t str; 3]>,
+) -> impl Iterator<Item = Identity<'t>> {
+    let mut counts: HashMap<_, usize> = HashMap::new();
+    names.map(move |name| {
+        let count = counts.entry(name).or_default();
+        *count += 1;
+        (name, *count - 1)
+    })
+}
+
+fn index_objects<'t>(
+    documents: &'t [YamlDocument<'t>],
+) -> BTreeMap<Identity<'t>, (&'t Tree<'t>, NodeId)> {
+    let readable = documents.iter().filter(|document| document.readable());
+    let roots = readable.filter_map(|document| Some((&document.tree, document.tree.root()?)));
+    let names = roots.clone().map(|(tree, root)| name_item(tree, root));
+    number_repeats(names).zip(roots).collect()
+}
+
+fn name_item<'t>(tree: &'t Tree<'t>, item: NodeId) -> [&'t str; 3] {
+    let field = |key: &str| {
+        tree.get(item, key)
+            .map_or("", |entry| tree.key(entry.value))
+    };
+    if let Some(name) = object_field(tree, item, "name") {
+        let namespace = object_field(tree, item, "namespace");
+        return [field("kind"), namespace.unwrap_or_default(), name];
+    }
+    // Provider images are listed once for each architecture.
+    let name = tree.key(find_identity(tree, item).unwrap_or(item));
+    [name, field("architecture"), field("key")]
+}
+
+struct TreeComparer<'t, 'e> {
+    old: &'t Tree<'t>,
+    new: &'t Tree<'t>,
+    edits: &'e mut Vec<EditedValue>,
+}
+
+impl TreeComparer<'_, '_> {
+    fn add(&mut self, key: &str, old: Option<Extent>, new: Option<Extent>, parent: Option<Span>) {
+        self.edits.push(EditedValue {
+            key: key.to_owned(),
+            old,
+            new,
+            parent,
+        });
+    }
+
+    fn compare(&mut self, old: NodeId, new: NodeId, key: &str, parent: Option<Span>) {
+        let (was, is) = (self.old.value(old), self.new.value(new));
+        if was != is {
+            let (old, new) = (
+                Extent::of_node(self.old, old),
+                Extent::of_node(self.new, new),
+            );
+            self.add(key, Some(old), Some(new), parent);
+        } else if is == NodeValue::Mapping {
+            self.compare_maps(old, new);
+        } else if is_collection(self.new, new) {
+            self.compare_lists(old, new, key);
+        }
+    }
+
+    fn compare_maps(&mut self, old_map: NodeId, new_map: NodeId) {
+        let (old, new) = (self.old, self.new);
+        let parent = Some(new.span(new_map));
+        let entries = old.entries(old_map);
+        let mut before: BTreeMap<_, _> = entries.map(|entry| (old.key(entry.key), entry)).collect();
+        for entry in new.entries(new_map) {
+            let key = new.key(entry.key);
+            match before.remove(key) {
+                Some(previous) => self.compare(previous.value, entry.value, key, parent),
+                None => self.add(key, None, Some(Extent::of_entry(new, entry)), parent),
+            }
+        }
+        for (key, entry) in before {
+            self.add(key, Some(Extent::of_entry(old, entry)), None, parent);
+        }
+    }
+
+    fn compare_lists(&mut self, old_list: NodeId, new_list: NodeId, key: &str) {
+        let (old, new) = (self.old, self.new);
+        let (old_items, new_items) = (old.items(old_list), new.items(new_list));
+        let (parent, known) = (Some(new.span(new_list)), self.edits.len());
+        let old_names = number_repeats(old_items.iter().map(|item| name_item(old, *item)));
+        let mut before: BTreeMap<_, usize> = old_names.zip(0..).collect();
+        let new_names = number_repeats(new_items.iter().map(|item| name_item(new, *item)));
+        let mut first_moved = None;
+        for (position, (name, &item)) in new_names.zip(new_items).enumerate() {
+            match before.remove(&name) {
+                Some(index) => {
+                    first_moved = first_moved.or((index != position).then_some(item));
+                    self.compare(old_items[index], item, key, parent);
+                }
+                None => self.add(key, None, Some(Extent::of_node(new, item)), parent),
+            }
+        }
+        for index in before.into_values() {
+            self.add(
+                key,
+                Some(Extent::of_node(old, old_items[index])),
+                None,
+                parent,
+            );
+        }
+        if let Some(item) = first_moved.filter(|_| self.edits.len() == known) {
+            let focus = new.span(find_focus(new, item));
+            self.add(
+                key,
+                None,
+                Some(Extent {
+                    whole: focus,
+                    focus,
+                }),
+                parent,
+            );
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Moves the locations of a comparison to the source lines that the change edits.
+
+use super::{Comparison, ObjectDetails};
+use crate::analysis::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
+use crate::analysis::source_map::SourceMap;
+use crate::base::source::Sources;
+use crate::ops::diff::{NodePlan, OpenQuestion};
+
+const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
+const CLASSIFICATION_FIELDS: &[&str] = &["classification", "lifecycle", "startTime"];
+
+impl Comparison<'_> {
+    /// Traces every location, and then fills in the released impacts.
+    pub(in crate::ops::diff) fn locate_in_sources(&mut self, sources: &Sources) {
+        let map = SourceMap::new(sources);
+        let mut removals = Vec::new();
+        for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
+            details.origin = map.trace(object.item.name_at());
+            removals.extend(details.changes.iter().map(|change| {
+                let removed = change.old.filter(|_| change.new.is_none());
+                map.locate_removal(removed?)
+            }));
+            locate_details(details, &map);
+        }
+        for question in &mut self.diff.open {
+            locate_question(question, &map);
+        }
+        locate_nodes(&mut self.nodes, &map);
+        // In a released impact, a removed entry has no location in the new revision.
+        self.derive_impacts();
+        let details = self.details.iter_mut();
+        let changes = details.flat_map(|details| &mut details.changes);
+        for (change, removal) in changes.zip(removals) {
+            change.new = change.new.or(removal);
+        }
+    }
+}
+
+fn locate_details(details: &mut ObjectDetails<'_>, map: &SourceMap<'_>) {
+    for change in &mut details.changes {
+        let fields = list_causing_fields(change);
+        change.old = change.old.map(|old| map.trace(old).unwrap_or(old));
+        change.new = change.new.map(|new| map.locate_edit(new, fields));
+    }
+    locate_risks(&mut details.risks, map);
+    if let Some((risks, question)) = &mut details.orphan_risks {
+        locate_risks(risks, map);
+        locate_question(question, map);
+    }
+    for field in details
+        .unanalyzed
+        .iter_mut()
+        .chain(&mut details.other_edits)
+    {
+        field.place = map.locate_edit(field.place, &[&field.path]);
+    }
+}
+
+/// The fields that stand for a change if several of its entry are edited, most likely first.
+fn list_causing_fields(change: &Change<'_>) -> &'static [&'static str] {
+    let expiration = |value: &Option<ChangeValue>| value.as_ref()?.expiration();
+    match change.kind() {
+        _ if expiration(&change.before) != expiration(&change.after) => EXPIRATION_FIELDS,
+        ImpactKind::Classification | ImpactKind::Default => CLASSIFICATION_FIELDS,
+        ImpactKind::Maintenance | ImpactKind::Stuck => EXPIRATION_FIELDS,
+        _ => &[],
+    }
+}
+
+fn locate_risks(risks: &mut [ShootRisk<'_>], map: &SourceMap<'_>) {
+    for place in risks.iter_mut().flat_map(|risk| &mut risk.place) {
+        *place = map.locate_edit(*place, EXPIRATION_FIELDS);
+    }
+}
+
+fn locate_question(question: &mut OpenQuestion, map: &SourceMap<'_>) {
+    for place in question.places.iter_mut().chain(&mut question.users) {
+        *place = map.trace(*place).unwrap_or(*place);
+    }
+}
+
+fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>) {
+    for shoot in &mut plan.shoots {
+        shoot.place = map.trace(shoot.place).unwrap_or(shoot.place);
+        for pool in &mut shoot.pools {
+            pool.place = map.locate_edit(pool.place, &[]);
+            for cause in &mut pool.causes {
+                cause.place = map.locate_edit(cause.place, &[&cause.field]);
+            }
+        }
+    }
+}
