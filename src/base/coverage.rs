@@ -9,6 +9,8 @@ pub(crate) const UNRENDERED_EDIT: &str = "input/unrendered-edit";
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
 pub(crate) const PARTIAL_FLEET: &str = "input/partial-fleet";
+/// The code of a finding about a change that undoes an edit which the stored Shoot does not have.
+pub(crate) const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -52,6 +54,7 @@ impl CoverageGap {
             UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
             SHOOT_NOT_STORED => Some(Self::ShootNotStored),
             PARTIAL_FLEET => Some(Self::PartialFleet),
+            UNDEPLOYED_EDIT => Some(Self::UnknownStoredState),
             _ => None,
         }
     }

@@ -1,8 +1,9 @@
 //! Builds landscapes from objects that are already decoded, to describe a state of the API server.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::sync::OnceLock;
 
+use crate::analysis::landscape::create_only::{StoredInstance, classify_stored_instances};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
@@ -58,14 +59,6 @@ impl<'t> DecodedObject<'t> {
     pub(crate) fn is_stored_state(&self, sources: &Sources) -> bool {
         sources.deployment().stored_files.contains(&self.file.0)
     }
-
-    fn is_create_only(&self, sources: &Sources) -> bool {
-        self.object.kind == ObjectKind::Shoot
-            && sources
-                .deployment()
-                .create_only_files
-                .contains(&self.file.0)
-    }
 }
 
 impl<'t> Landscape<'t> {
@@ -75,29 +68,6 @@ impl<'t> Landscape<'t> {
         landscape.items.reserve_exact(objects.size_hint().0);
         objects.for_each(|object| landscape.push(object));
         landscape
-    }
-
-    /// Removes the Shoots that `check.create-only` declares never to exist when a change is applied.
-    pub(crate) fn remove_create_only(&mut self, sources: &Sources) {
-        if !sources.deployment().create_only_files.is_empty() {
-            self.retain(|_, item| !item.is_create_only(sources));
-        }
-    }
-
-    /// Turns the changes to create-only Shoots into additions, and drops those that do not change.
-    pub(crate) fn recreate_shoots(&mut self, old: &mut Landscape<'_>, sources: &Sources) {
-        if sources.deployment().create_only_files.is_empty() {
-            return;
-        }
-        let previous = old.items.iter().filter(|item| item.is_create_only(sources));
-        let previous: HashMap<_, _> = previous
-            .map(|item| ((item.source.place(), item.object.owned_key()), item))
-            .collect();
-        self.retain(|_, item| {
-            let old = previous.get(&(item.source.place(), item.object.owned_key()));
-            !old.is_some_and(|old| old.is_equivalent(item))
-        });
-        old.remove_create_only(sources);
     }
 
     /// Removes and returns the exported objects of this context that also have a manifest.
@@ -111,25 +81,24 @@ impl<'t> Landscape<'t> {
         }
         // The revisions decide which objects have a manifest.
         self.list_other_forms();
-        let key = |item: &DecodedObject<'_>| (item.object.kind.as_str(), item.object.qualified());
+        let [old, new] = revisions;
+        let instances = classify_stored_instances(old, new, sources);
         let manifests = self
             .items
             .iter()
             .filter(|item| !item.is_stored_state(sources));
-        let mut keys: HashSet<_> = manifests.map(key).collect();
-        keys.extend(
-            revisions
-                .iter()
-                .flat_map(|revision| &revision.items)
-                .map(key),
-        );
-        let has_manifest =
-            |item: &DecodedObject<'_>| item.is_stored_state(sources) && keys.contains(&key(item));
-        let manifests = revisions.iter().flat_map(|revision| &revision.items);
-        let recreated = manifests.filter(|item| item.is_create_only(sources));
-        let recreated: HashSet<_> = recreated.map(key).collect();
+        let keys: HashSet<_> = manifests
+            .chain(&old.items)
+            .chain(&new.items)
+            .map(|item| item.object.owned_key())
+            .filter(|key| instances.get(key) != Some(&StoredInstance::Remains))
+            .collect();
+        let has_manifest = |item: &DecodedObject<'_>| {
+            item.is_stored_state(sources) && keys.contains(&item.object.owned_key())
+        };
         let exports = self.items.iter();
-        let exports = exports.filter(|item| has_manifest(item) && !recreated.contains(&key(item)));
+        let exports = exports
+            .filter(|item| has_manifest(item) && !instances.contains_key(&item.object.owned_key()));
         let exports = exports.map(|item| item.with_content(None)).collect();
         self.retain(|_, item| !has_manifest(item));
         exports

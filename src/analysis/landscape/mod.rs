@@ -1,10 +1,12 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
 pub mod context_overlap;
+mod create_only;
 mod derived;
 pub mod duplicate_keys;
 pub mod duplicates;
 pub(crate) mod export;
+pub(crate) mod fleet;
 mod foreign_documents;
 pub(crate) mod forms;
 pub mod kustomize;

@@ -1,11 +1,15 @@
 //! How many Shoots a command saw, and where they came from.
 
+use std::collections::HashSet;
 use std::fmt;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::landscape::fleet::describe_namespaces;
+use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::deployment::ExportSummary;
+use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 
 /// The Shoots that were considered.
@@ -32,6 +36,30 @@ impl ShootCounts {
             exports,
         }
     }
+
+    /// Describes the `new` revision of a change. `exports` are the stored objects that have a
+    /// manifest in either revision: a Shoot that the change removes is still stored.
+    pub(crate) fn for_change(
+        sources: &Sources,
+        new: &Landscape<'_>,
+        context: &Landscape<'_>,
+        exports: &[DecodedObject<'_>],
+    ) -> Self {
+        let is_shoot = |item: &&DecodedObject<'_>| item.object.kind == ObjectKind::Shoot;
+        let shoots = || new.items.iter().chain(&context.items).filter(is_shoot);
+        let manifests = || shoots().filter(|shoot| !shoot.is_stored_state(sources));
+        let keys: HashSet<_> = manifests().map(DecodedObject::key).collect();
+        let removed = exports.iter().filter(is_shoot);
+        let removed = removed.filter(|shoot| !keys.contains(&shoot.key()));
+        let exports = sources.deployment().exports.clone();
+        // The stored instance of a removed create-only Shoot is in none of the lists.
+        let stored = exports.iter().map(|export| export.shoots);
+        Self {
+            shoots: stored.fold(shoots().count() + removed.count(), usize::max),
+            shoots_in_manifests: manifests().count(),
+            exports,
+        }
+    }
 }
 
 impl fmt::Display for ShootCounts {
@@ -54,10 +82,7 @@ impl fmt::Display for ShootCounts {
             both => write!(f, ", {both} in both")?,
         }
         for namespaces in self.exports.iter().flat_map(|export| &export.namespaces) {
-            let names = match namespaces.len() {
-                count @ 5.. => format!("{count} namespaces"),
-                _ => namespaces.join(", "),
-            };
+            let names = describe_namespaces(namespaces);
             write!(
                 f,
                 "; the fleet is incomplete, because only {names} could be read"

@@ -3,21 +3,13 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Label};
-use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
 use crate::check::apply::admission::is_rejection;
-use crate::check::apply::object::{
-    ApplyRequest, MergedRequest, ObjectName, StoredObject, object_name,
-};
+use crate::check::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
 use crate::check::apply::passes::AppliedObject;
-use crate::check::apply::request::merge_request;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::check::rules::change::{apply_order, circular_dependency};
-use crate::gardener::apply::merge_key;
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
 fn retry_rejected<'r, 'a>(
@@ -157,117 +149,6 @@ fn created_profiles<'a>(
         .filter(|request| request.kind() != ObjectKind::Shoot && before.get(request.id).is_none())
         .map(|request| object_name(request.manifest))
         .collect()
-}
-
-/// For rejections that a full replacement would avoid, names the fields that the manifest must set.
-pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
-    let mut replacing = store.clone();
-    replacing.mode = ApplyMode::Replace;
-    for result in results.iter_mut().filter(|result| result.is_rejected()) {
-        // Validate even an unchanged manifest.
-        let stored = store.get(result.request.id).cloned();
-        replacing.set(
-            result.request.id,
-            stored.map(|stored| StoredObject {
-                last_applied: None,
-                ..stored
-            }),
-        );
-    }
-    for kind in ObjectKind::ALL {
-        // Admitting a profile is expensive, and retained fields only ever cause field errors.
-        let has_field_errors = |result: &AppliedObject<'a>| {
-            result.request.kind() == kind
-                && result
-                    .findings
-                    .iter()
-                    .any(|finding| finding.error_type.is_some())
-        };
-        if !results.iter().any(has_field_errors) {
-            continue;
-        }
-        for (result, (response, replacement)) in retry_rejected(results, kind, &replacing) {
-            let remaining: HashSet<_> = response
-                .findings
-                .iter()
-                .map(|finding| (finding.rule, &finding.field))
-                .collect();
-            let (merged, _) =
-                merge_request(result.request, store.get(result.request.id), store.mode);
-            let stale = stale_fields(&merged, replacement.content().cursor());
-            let prefix = &result.request.manifest.object.prefix;
-            for finding in result
-                .findings
-                .iter_mut()
-                .filter(|finding| finding.error_type.is_some())
-            {
-                let entry = enclosing_entry(finding.field.below(prefix).unwrap_or_default());
-                if !remaining.contains(&(finding.rule, &finding.field))
-                    && let Some(fields) = stale.get(entry)
-                {
-                    finding.help = Some(format!(
-                        "`kubectl apply` keeps a stored value that the manifest omits. Set {}",
-                        messages::join_truncated(fields, 3, 3)
-                    ));
-                }
-            }
-        }
-    }
-}
-
-/// The innermost entry of a merged list on a path, or the root.
-fn enclosing_entry(path: &[PathStep]) -> &[PathStep] {
-    let is_entry = |pair: &[PathStep]| {
-        pair[0].name().and_then(merge_key).is_some() && pair[1].position().is_some()
-    };
-    &path[..path
-        .windows(2)
-        .rposition(is_entry)
-        .map_or(0, |index| index + 2)]
-}
-
-/// Describes the retained fields that would now get a different default, grouped by list entry.
-fn stale_fields(
-    merged: &MergedRequest<'_>,
-    replacement: Cursor<'_>,
-) -> HashMap<Vec<PathStep>, Vec<String>> {
-    let value_at = |object: Cursor<'_>, path: &[PathStep]| {
-        let node = path
-            .iter()
-            .try_fold(object.node()?, |node, step| step.node(object.tree(), node))?;
-        Some(object.tree().to_json(node))
-    };
-    let mut stale: HashMap<_, Vec<String>> = HashMap::new();
-    let mut seen = HashSet::new();
-    for path in merged
-        .object
-        .overlay
-        .iter()
-        .flat_map(|overlay| overlay.paths())
-    {
-        let entry = enclosing_entry(path.steps());
-        // Lists inside an entry are set as a whole.
-        let names = path.steps()[entry.len()..]
-            .iter()
-            .take_while(|step| step.name().is_some());
-        let path = &path.steps()[..entry.len() + names.count()];
-        if !seen.insert(path) {
-            continue;
-        }
-        let [stored, fresh] = [
-            value_at(merged.content.cursor(), path),
-            value_at(replacement, path),
-        ]
-        .map(Option::unwrap_or_default);
-        if stored != fresh {
-            let field = FieldPath::of(&path[entry.len()..]);
-            let text = format!("`{field}: {fresh}` to replace {stored}");
-            let fields = stale.entry(entry.to_vec()).or_default();
-            // A field that gets a new default is a likelier cause than one that gets none.
-            fields.insert(if fresh.is_null() { fields.len() } else { 0 }, text);
-        }
-    }
-    stale
 }
 
 /// Reports the order of an accepted change, unless every order works.

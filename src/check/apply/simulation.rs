@@ -1,21 +1,23 @@
 //! Loads the old revision into a store and applies the new one.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::assumptions::{self, AppliedRevision};
+use crate::check::apply::existing::BaseDeployment;
 use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
 };
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::{foreign_fields, merge_request};
 use crate::check::apply::store::{BATCH_SIZE, Store};
-use crate::check::apply::{advice, drift, dry_run};
+use crate::check::apply::{advice, drift, dry_run, retained};
 use crate::check::rules::change::unknown_stored_state;
-use crate::gardener::apply::has_unresolved_versions;
+use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
 
 /// The manifests of one object in two revisions.
 #[derive(Clone, Copy, Debug)]
@@ -55,6 +57,10 @@ pub(crate) struct Simulation<'a> {
     pub findings: Vec<Finding>,
     /// Removed versions that Shoots may be running although their manifests name none.
     pub possible_users: Vec<Finding>,
+    /// The findings in untouched objects that deploying the base has too.
+    pub existing: Vec<Finding>,
+    /// The untouched objects that have such findings.
+    drifted: HashSet<usize>,
     before: Store<'a>,
     after: Store<'a>,
 }
@@ -77,12 +83,16 @@ impl<'a> Simulation<'a> {
         MaterializedObjects(requests.iter().filter_map(load).collect())
     }
 
-    /// The given manifests, merged into their stored objects.
+    /// The given manifests, merged into their stored objects. A Shoot that has drifted from an
+    /// untouched manifest keeps the versions that it runs.
     pub(crate) fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let merge = |request: &ApplyRequest<'a>| {
-            merge_request(*request, self.before.get(request.id), self.before.mode)
-                .0
-                .content
+            let stored = self.before.get(request.id);
+            let (merged, _) = merge_request(*request, stored, self.before.mode);
+            match stored.filter(|_| self.drifted.contains(&request.id)) {
+                Some(stored) => with_stored_versions(merged.object, stored).content(),
+                None => merged.content,
+            }
         };
         MaterializedObjects(requests.iter().map(merge).collect())
     }
@@ -98,6 +108,24 @@ impl<'a> Simulation<'a> {
     }
 }
 
+fn with_stored_versions<'a>(
+    mut shoot: StoredObject<'a>,
+    stored: &StoredObject<'a>,
+) -> StoredObject<'a> {
+    let (mut overlay, content) = (shoot.overlay_copy(), stored.content());
+    let running = ShootVersions::read(content.cursor());
+    for field in &ShootVersions::read(shoot.base.cursor()).fields {
+        if let Some(running) = running.get(field)
+            && field.is_complete()
+            && field.image == running.image
+        {
+            overlay.set(field.path(), (*running.version).into());
+        }
+    }
+    shoot.overlay = Some(Arc::new(overlay));
+    shoot
+}
+
 /// Applies `changes` to an empty `store`. `exports` override the state that the old manifests imply.
 /// `is_incomplete` says whether unreadable input may contain further objects.
 pub(crate) fn simulate_changes<'a>(
@@ -107,6 +135,35 @@ pub(crate) fn simulate_changes<'a>(
     is_incomplete: bool,
 ) -> Simulation<'a> {
     store.is_incomplete = is_incomplete;
+    simulate(store, changes, exports, None)
+}
+
+/// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
+pub(crate) fn simulate_over_base<'a>(
+    mut store: Store<'a>,
+    changes: &[ObjectChange<'a>],
+    exports: &'a [DecodedObject<'a>],
+    is_incomplete: bool,
+) -> Simulation<'a> {
+    store.is_incomplete = is_incomplete;
+    let base = BaseDeployment::new(store.clone(), changes, exports);
+    let mut simulation = simulate(store, changes, exports, Some(&base));
+    for object in &mut simulation.objects {
+        let existing = base.take_existing(object);
+        if !existing.is_empty() {
+            simulation.drifted.insert(object.request.id);
+            simulation.existing.extend(existing);
+        }
+    }
+    simulation
+}
+
+fn simulate<'a>(
+    mut store: Store<'a>,
+    changes: &[ObjectChange<'a>],
+    exports: &'a [DecodedObject<'a>],
+    base: Option<&BaseDeployment<'_, 'a>>,
+) -> Simulation<'a> {
     let mut findings = Vec::new();
     for (id, change) in changes.iter().enumerate() {
         store.set(id, change.old.map(StoredObject::from_manifest));
@@ -139,7 +196,7 @@ pub(crate) fn simulate_changes<'a>(
         possible_users,
     } = assumptions::apply_without_guessing(&mut before, &requests);
     if is_merging {
-        explain_results(&mut objects, [&before, &after], &mut findings);
+        explain_results(&mut objects, [&before, &after], base, &mut findings);
         assumptions::add_findings(&mut objects, assumed);
         for object in objects
             .iter_mut()
@@ -163,6 +220,8 @@ pub(crate) fn simulate_changes<'a>(
         objects,
         findings,
         possible_users,
+        existing: Vec::new(),
+        drifted: HashSet::new(),
         before,
         after,
     }
@@ -172,10 +231,15 @@ pub(crate) fn simulate_changes<'a>(
 fn explain_results<'a>(
     objects: &mut [AppliedObject<'a>],
     [before, after]: [&Store<'a>; 2],
+    base: Option<&BaseDeployment<'_, 'a>>,
     findings: &mut Vec<Finding>,
 ) {
-    if objects.iter().any(AppliedObject::is_rejected) {
-        advice::explain_retained_fields(objects, after);
+    retained::explain_retained_fields(objects, after);
+    // An existing rejection must not hide that the change needs an order.
+    let is_newly_rejected = |object: &AppliedObject<'a>| {
+        object.is_rejected() && !base.is_some_and(|base| base.explains_rejection(object))
+    };
+    if objects.iter().any(is_newly_rejected) {
         drift::explain_assumed_versions(objects, after);
         advice::explain_dependencies(objects, after);
         advice::explain_profile_restrictions(objects, before);

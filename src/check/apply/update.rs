@@ -129,11 +129,14 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
         .collect();
     findings.append(&mut simulation.findings);
     findings.append(&mut simulation.possible_users);
+    // The API server validates some fields twice.
+    let mut seen = HashSet::new();
     for mut finding in simulation
         .objects
         .into_iter()
         .flat_map(|object| object.findings)
         .filter(is_from_store)
+        .filter(|finding| seen.insert((key(finding), finding.message.clone())))
     {
         finding.fix = fixes.get(&key(&finding)).cloned().flatten();
         findings.push(finding);

@@ -1,7 +1,8 @@
 //! The three-way merge of `kubectl apply`.
 //!
 //! A field of the new manifest wins, a field that only the previous manifest set is deleted, and a
-//! field that neither sets keeps its stored value.
+//! field that neither sets keeps its stored value, unless `managedFields` attribute it to an earlier
+//! manifest.
 
 use std::collections::HashMap;
 
@@ -11,6 +12,7 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
+use crate::gardener::apply::ownership::FieldOwners;
 
 /// The annotation in which client-side apply records the manifest.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -56,9 +58,17 @@ pub(crate) fn retained_fields<'t>(
     };
     if mode != ApplyMode::Replace {
         merge.merge_annotations(stored, last_applied, manifest);
+        // Client-side apply goes by its annotation, and removes nothing when it adopts an object.
+        let annotations = stored.field("metadata").field("annotations");
+        let is_recorded = last_applied.is_none() || annotations.field(LAST_APPLIED).is_set();
+        let owners = match is_client && is_recorded {
+            true => FieldOwners::default(),
+            false => FieldOwners::for_spec(stored),
+        };
         let last_applied = last_applied.map(|object| object.field("spec"));
         merge.merge_fields(
             stored.field("spec"),
+            &owners,
             last_applied,
             manifest.field("spec"),
             &Path::new("spec"),
@@ -138,6 +148,7 @@ impl ThreeWayMerge {
     fn merge_fields<'t>(
         &mut self,
         stored: Cursor<'t>,
+        owners: &FieldOwners<'t>,
         last_applied: Option<Cursor<'t>>,
         manifest: Cursor<'t>,
         path: &Path<'_>,
@@ -151,16 +162,18 @@ impl ThreeWayMerge {
         let previous: HashMap<_, _> = last_applied.map(fields).into_iter().flatten().collect();
         for (name, stored) in fields(stored) {
             let (path, previous) = (path.field(name), previous.get(name).copied());
+            let owners = owners.field(name);
             match (wanted.get(name), merge_key(name)) {
+                (None, _) if owners.is_deployed_field() => {}
                 (None, _) if previous.is_none_or(|value| !value.is_set()) => {
                     self.retain(stored, &path);
                 }
                 (Some(&list), Some(key)) if merges_lists => {
-                    self.merge_entries(stored, previous, list, key, &path);
+                    self.merge_entries(stored, &owners, previous, list, key, &path);
                 }
                 (Some(&value), None) if self.merges_opaque || !is_opaque(name) => {
                     let merges_lists = merges_lists && !is_opaque(name);
-                    self.merge_fields(stored, previous, value, &path, merges_lists);
+                    self.merge_fields(stored, &owners, previous, value, &path, merges_lists);
                 }
                 _ => {}
             }
@@ -170,6 +183,7 @@ impl ThreeWayMerge {
     fn merge_entries<'t>(
         &mut self,
         stored: Cursor<'t>,
+        owners: &FieldOwners<'t>,
         last_applied: Option<Cursor<'t>>,
         manifest: Cursor<'t>,
         key: &'static str,
@@ -185,9 +199,10 @@ impl ThreeWayMerge {
         let mut length = manifest.list(|_| ()).len();
         for (_, name, stored) in keyed_entries(stored, key) {
             let previous = previous.get(*name).map(|(_, entry)| *entry);
+            let owners = owners.entry(key, *name);
             if let Some(&(index, entry)) = wanted.get(*name) {
-                self.merge_fields(stored, previous, entry, &path.index(index), true);
-            } else if previous.is_none() {
+                self.merge_fields(stored, &owners, previous, entry, &path.index(index), true);
+            } else if previous.is_none() && !owners.is_deployed_entry() {
                 self.retain(stored, &path.index(length));
                 length += 1;
             }
@@ -202,7 +217,7 @@ impl ThreeWayMerge {
 }
 
 /// The index, key and value of each list entry that has a key.
-fn keyed_entries<'t>(
+pub(super) fn keyed_entries<'t>(
     list: Cursor<'t>,
     key: &'static str,
 ) -> impl Iterator<Item = (usize, Spanned<&'t str>, Cursor<'t>)> {
@@ -212,7 +227,7 @@ fn keyed_entries<'t>(
         .filter(|(_, name, _)| !name.is_empty())
 }
 
-fn entries_by_key<'t>(
+pub(super) fn entries_by_key<'t>(
     list: Cursor<'t>,
     key: &'static str,
 ) -> HashMap<&'t str, (usize, Cursor<'t>)> {

@@ -54,6 +54,37 @@ impl FieldOverlay {
         }
     }
 
+    /// Turns `old`, the value at `path`, into `new`.
+    pub(crate) fn replace(&mut self, path: FieldPath, old: &Json, new: Json) {
+        match (old, new) {
+            (old, new) if *old == new => {}
+            (Json::Object(old), Json::Object(new)) => {
+                for name in old.keys().filter(|name| !new.contains_key(*name)) {
+                    self.remove(path.clone().field(name));
+                }
+                for (name, value) in new {
+                    let old = old.get(&name).unwrap_or(&Json::Null);
+                    self.replace(path.clone().field(&name), old, value);
+                }
+            }
+            (Json::Array(old), Json::Array(new)) => {
+                for index in new.len()..old.len() {
+                    self.remove(path.clone().index(index));
+                }
+                for (index, item) in new.into_iter().enumerate() {
+                    let old = old.get(index).unwrap_or(&Json::Null);
+                    self.replace(path.clone().index(index), old, item);
+                }
+            }
+            (_, new) => self.set(path, new),
+        }
+    }
+
+    /// Keeps only the changes whose path `is_kept`.
+    pub(crate) fn retain(&mut self, is_kept: impl Fn(&[PathStep]) -> bool) {
+        self.0.retain(|path, _| is_kept(path.steps()));
+    }
+
     /// Removes a field or a list entry.
     pub(crate) fn remove(&mut self, path: FieldPath) {
         self.0.insert(path, None);

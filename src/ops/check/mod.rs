@@ -1,5 +1,6 @@
 //! The computation behind `cpcap check`: lints a revision and compares it with its base.
 
+mod base_findings;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
@@ -12,7 +13,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
-use crate::ops::diff::{Comparison, Revisions, compare_revisions};
+use crate::ops::diff::{Comparison, Revisions, compare_with_base};
 
 pub(crate) use new_findings::LintComparison;
 
@@ -84,19 +85,26 @@ pub(crate) fn check_change<T>(
     let (changed, unchanged): (Vec<_>, Vec<_>) = new
         .into_iter()
         .partition(|file| !shared.contains(&file.file));
-    let mut comparison = LintComparison::new(outcome, request.deny, &shared, sources, |relevant| {
-        let (mut files, others): (Vec<_>, Vec<_>) = unchanged
-            .iter()
-            .partition(|file| relevant.contains(&file.file));
-        files.extend(&old);
-        let settings = Settings {
-            gates: request.base_gates,
-            baseline: None,
-            level: Severity::Note,
-            ..settings.clone()
-        };
-        lint(files, others, &settings).findings
-    });
+    let mut comparison = LintComparison::new(
+        outcome,
+        request.deny,
+        &changed,
+        &shared,
+        sources,
+        |relevant| {
+            let (mut files, others): (Vec<_>, Vec<_>) = unchanged
+                .iter()
+                .partition(|file| relevant.contains(&file.file));
+            files.extend(&old);
+            let settings = Settings {
+                gates: request.base_gates,
+                baseline: None,
+                level: Severity::Note,
+                ..settings.clone()
+            };
+            lint(files, others, &settings).findings
+        },
+    );
 
     comparison.add_new(upgrade, request.deny);
 
@@ -117,9 +125,9 @@ pub(crate) fn check_change<T>(
         baseline: None,
         ..settings.clone()
     };
-    compare_revisions(revisions, &unsuppressed, |compared| {
+    compare_with_base(revisions, &unsuppressed, |compared, existing| {
         comparison.account_for_operations(request, &compared.diff);
-        comparison.reconcile(compared, sources);
+        comparison.reconcile(compared, existing, sources);
         report(compared, comparison)
     })
 }

@@ -1,11 +1,15 @@
 //! Separates the findings that a change introduces from those that the base already has.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
+use super::base_findings::mark_existing;
+use crate::analysis::landscape::ParsedFile;
 use crate::analysis::source_map::SourceMap;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
+use crate::check::apply::is_rejection;
 use crate::check::lint::LintOutcome;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
@@ -20,24 +24,12 @@ pub(crate) struct LintComparison {
     pub warnings: Vec<Finding>,
     /// Findings that would fail the check if the base did not have them too.
     pub existing: Vec<Finding>,
+    /// The existing errors that keep the change from being deployed.
+    pub blockers: Vec<Finding>,
     /// The number of other findings, which only `lint` lists.
     pub unlisted: usize,
     /// The number of Gardener objects that were linted.
     pub objects: usize,
-}
-
-/// Identifies a finding independently of its position in the file.
-fn identify_finding(finding: &Finding) -> (&'static str, String) {
-    let subject = &finding.subject;
-    (
-        finding.rule,
-        format!(
-            "{} {} {}",
-            subject.kind(),
-            subject.qualified(),
-            finding.anchor
-        ),
-    )
 }
 
 impl LintComparison {
@@ -45,6 +37,7 @@ impl LintComparison {
     pub(super) fn new(
         outcome: LintOutcome,
         deny: Severity,
+        changed: &[ParsedFile<'_>],
         unchanged: &HashSet<FileId>,
         sources: &Sources,
         lint_base: impl FnOnce(&HashSet<FileId>) -> Vec<Finding>,
@@ -52,7 +45,6 @@ impl LintComparison {
         let LintOutcome {
             mut findings,
             summary,
-            files,
             ..
         } = outcome;
         let total = findings.len();
@@ -66,24 +58,9 @@ impl LintComparison {
         if findings.is_empty() {
             return result;
         }
-        // A finding in a file that no longer exists may have moved to any other file.
-        let paths: HashSet<&str> = files.iter().map(|file| sources.get(*file).path()).collect();
-        let path = |finding: &Finding| {
-            Some(sources.get(finding.place.file).path()).filter(|path| paths.contains(path))
-        };
-        let mut in_base: HashMap<_, usize> = HashMap::new();
-        for finding in lint_base(&findings.iter().map(|finding| finding.place.file).collect()) {
-            *in_base
-                .entry((identify_finding(&finding), path(&finding)))
-                .or_default() += 1;
-        }
-        for finding in findings {
-            let existed = [path(&finding), None].into_iter().any(|path| {
-                let count = in_base
-                    .get_mut(&(identify_finding(&finding), path))
-                    .filter(|count| **count > 0);
-                count.map(|count| *count -= 1).is_some()
-            });
+        let in_base = lint_base(&findings.iter().map(|finding| finding.place.file).collect());
+        let marks = mark_existing(&findings, &in_base, changed, unchanged, sources);
+        for (finding, existed) in findings.into_iter().zip(marks) {
             match (existed, finding.severity >= deny) {
                 (false, true) => result.errors.push(finding),
                 (false, false) => result.warnings.push(finding),
@@ -115,6 +92,7 @@ impl LintComparison {
         let mut assessment = Assessment::new(comparison, sources, policy, ExitPolicy::Gate);
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);
+        assessment.add_findings(Category::Blocker, self.blockers);
         assessment.add_findings(Category::Existing, self.existing);
         assessment.summary.linted_objects = self.objects;
         assessment.summary.unlisted_findings = self.unlisted;
@@ -122,7 +100,13 @@ impl LintComparison {
     }
 
     /// Drops the findings that `diff` reports more accurately, and traces the rest to their sources.
-    pub(super) fn reconcile(&mut self, comparison: &Comparison<'_>, sources: &Sources) {
+    /// `existing` are the findings of deploying the base.
+    pub(super) fn reconcile(
+        &mut self,
+        comparison: &Comparison<'_>,
+        mut existing: Vec<Finding>,
+        sources: &Sources,
+    ) {
         let diff = &comparison.diff;
         // `lint` validates a Shoot as a new one. For an existing Shoot, `diff` has validated the
         // update or reports a risk, which the policy may accept.
@@ -150,7 +134,7 @@ impl LintComparison {
                 && finding.subject.kind() == ObjectKind::Shoot.as_str()
                 && covered.contains(&(finding.place.file, finding.subject.qualified()))
         };
-        let reported = [&diff.refused, &diff.unreadable, &diff.unchecked]
+        let reported = [&diff.refused, &diff.unreadable, &diff.unchecked, &existing]
             .into_iter()
             .flatten();
         let reported: HashSet<_> = reported
@@ -171,5 +155,26 @@ impl LintComparison {
         }
         self.warnings
             .retain(|finding| !noted.contains(&(finding.rule, finding.place)));
+        drop_inherited_errors(&mut self.errors, &diff.refused);
+        drop_inherited_errors(&mut self.existing, &existing);
+        // Flux applies nothing while the dry run of any object fails.
+        if sources.deployment().apply_mode == ApplyMode::Flux && !diff.objects.is_empty() {
+            self.blockers
+                .extend(existing.extract_if(.., |finding| is_rejection(finding)));
+            // Admission may accept an existing object that `lint` validates as a new one.
+            self.blockers
+                .extend(self.existing.extract_if(.., |finding| {
+                    is_rejection(finding)
+                        && matches!(finding.origin, Origin::Decode | Origin::Static)
+                }));
+        }
+        self.existing.append(&mut existing);
     }
+}
+
+/// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.
+fn drop_inherited_errors(errors: &mut Vec<Finding>, others: &[Finding]) {
+    let own = errors.iter().filter(|error| !error.inherited).chain(others);
+    let mut reported: HashSet<_> = own.map(|error| (error.rule, error.place)).collect();
+    errors.retain(|error| !error.inherited || reported.insert((error.rule, error.place)));
 }

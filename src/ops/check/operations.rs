@@ -30,7 +30,9 @@ impl LintComparison {
             .filter(|object| object.state != ChangeState::Same)
         {
             let name = (object.item.file, object.item.object.qualified());
-            if object.state == ChangeState::Added && object.item.object.kind == ObjectKind::Shoot {
+            if object.state == ChangeState::Added && object.item.object.kind == ObjectKind::Shoot
+                || object.item.is_create_only(request.sources)
+            {
                 added.insert(name.clone());
             }
             sent.insert(name);

@@ -183,6 +183,21 @@ pub(super) fn add_field_edits(
     }
 }
 
+/// Lists every value that differs between two manifests.
+pub(super) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Vec<FieldEdit> {
+    let mut finder = FieldFinder {
+        described: Vec::new(),
+        listed: &[],
+        file: new.file,
+        fields: Vec::new(),
+    };
+    for path in AUTHORED_FIELDS {
+        let values = [old, new].map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        finder.find_values(values, path, path);
+    }
+    finder.fields
+}
+
 struct FieldFinder {
     described: Vec<&'static str>,
     listed: &'static [&'static str],

@@ -9,46 +9,32 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
 use crate::check::apply::{
     MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate_changes,
+    simulate_over_base,
 };
 use crate::check::lint;
 use crate::check::rules::{self, RuleRole};
 use crate::check::suppress::set_anchors;
 use crate::ops::diff::ChangeState;
+use crate::ops::diff::existing::{ComparisonExtent, summarize_existing};
 use crate::ops::diff::objects::ObjectPair;
+use crate::ops::diff::repeated_errors::fold_repeated_errors;
 use crate::ops::diff::stored_shoots::select_shoots;
 
-/// Returns the findings of applying the change, and the stored and merged Shoots for impact analysis.
-pub(super) fn predict_apply<'a>(
-    pairs: &[ObjectPair<'a>],
-    ambiguous: &[AmbiguousGroup<'a>],
-    exports: &'a [DecodedObject<'a>],
-    [old, new, context]: [&'a Landscape<'a>; 3],
-    sources: &'a Sources,
-    settings: &'a Settings,
-) -> (Vec<Finding>, [MaterializedObjects<'a>; 2]) {
-    let mut simulation = apply_change(pairs, ambiguous, exports, [new, context], sources, settings);
-    let findings = collect_findings(&mut simulation, [old, new, context], sources, settings);
-    let is_updated = |id: usize| {
-        pairs
-            .get(id)
-            .is_some_and(|pair| pair.state == ChangeState::Changed)
-    };
-    let shoots = select_shoots(&simulation, is_updated);
-    (
-        findings,
-        [simulation.stored(&shoots), simulation.merged(&shoots)],
-    )
+/// The result of applying a change.
+pub(super) struct ApplyPrediction<'a> {
+    pub findings: Vec<Finding>,
+    /// The findings that the change has no part in.
+    pub existing: Vec<Finding>,
+    /// The stored and the merged Shoots, for impact analysis.
+    pub shoots: [MaterializedObjects<'a>; 2],
 }
 
-/// Simulates the change. The ID of a paired object is its index in `pairs`.
-fn apply_change<'a>(
+/// Lists the objects for the simulated API server. The ID of a paired object is its index in `pairs`.
+pub(super) fn list_changes<'a>(
     pairs: &[ObjectPair<'a>],
     ambiguous: &[AmbiguousGroup<'a>],
-    exports: &'a [DecodedObject<'a>],
-    [new, context]: [&'a Landscape<'a>; 2],
-    sources: &'a Sources,
-    settings: &'a Settings,
-) -> Simulation<'a> {
+    context: &'a Landscape<'a>,
+) -> Vec<ObjectChange<'a>> {
     let paired = pairs.iter().map(|pair| ObjectChange {
         // To the API server, an object with a different name is a new object.
         old: pair.old.filter(|_| pair.state != ChangeState::Renamed),
@@ -59,14 +45,49 @@ fn apply_change<'a>(
     // Objects that could not be paired still exist.
     let unpaired = ambiguous.iter().flat_map(|group| group.new.iter().copied());
     let unchanged = unpaired.chain(&context.items).map(ObjectChange::context);
-    let changes: Vec<_> = paired.chain(unchanged).collect();
+    paired.chain(unchanged).collect()
+}
+
+pub(super) fn predict_apply<'a>(
+    changes: &[ObjectChange<'a>],
+    exports: &'a [DecodedObject<'a>],
+    [old, new, context]: [&'a Landscape<'a>; 3],
+    sources: &'a Sources,
+    settings: &'a Settings,
+    extent: ComparisonExtent,
+) -> ApplyPrediction<'a> {
+    let store = Store::new(sources, settings).with_projects(&[new, context]);
     let is_incomplete = new.hides_objects || context.hides_objects;
-    simulate_changes(
-        Store::new(sources, settings).with_projects(&[new, context]),
-        &changes,
-        exports,
-        is_incomplete,
-    )
+    let mut simulation = match extent {
+        ComparisonExtent::Deployment => simulate_changes(store, changes, exports, is_incomplete),
+        ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),
+    };
+    let mut findings = collect_findings(&mut simulation, [old, new, context], sources, settings);
+    let mut existing = std::mem::take(&mut simulation.existing);
+    if extent == ComparisonExtent::Change {
+        // An export that matches several manifests is reported without applying any of them.
+        let changed = changes.iter().filter(|change| change.is_changed);
+        let changed = changed.filter_map(|change| change.new.or(change.old));
+        let changed: HashSet<_> = changed.map(DecodedObject::key).collect();
+        let untouched = exports.iter().filter(|item| !changed.contains(&item.key()));
+        let untouched: HashSet<_> = untouched.map(DecodedObject::subject_id).collect();
+        existing
+            .extend(findings.extract_if(.., |finding| untouched.contains(&finding.subject_id())));
+    }
+    let manifests = simulation.objects.iter();
+    let manifests: Vec<_> = manifests.map(|object| object.request.manifest).collect();
+    fold_repeated_errors(&mut findings, &manifests);
+    fold_repeated_errors(&mut existing, &manifests);
+    let files = new.files().iter().chain(context.files());
+    set_anchors(&mut existing, files.copied());
+    lint::sort_findings(&mut existing, sources);
+    let is_updated = |id: usize| changes[id].is_changed && changes[id].old.is_some();
+    let shoots = select_shoots(&simulation, is_updated);
+    ApplyPrediction {
+        findings,
+        existing: summarize_existing(existing, sources),
+        shoots: [simulation.stored(&shoots), simulation.merged(&shoots)],
+    }
 }
 
 /// Takes the findings out of a simulation, and adds the decoding errors of the applied documents.

@@ -4,6 +4,7 @@
 
 mod changed;
 mod comparison;
+mod existing;
 mod field_edits;
 mod findings;
 mod inherited;
@@ -14,12 +15,16 @@ mod nodes;
 mod objects;
 mod open_questions;
 mod question;
+mod recreated;
 mod rendering;
+mod repeated_errors;
 mod shadows;
 mod shoots;
+mod stored_coverage;
 mod stored_shoots;
 mod unreadable;
 mod unreadable_values;
+mod unseen_shoots;
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -28,9 +33,8 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::check::apply::MaterializedObjects;
+use crate::check::apply::{MaterializedObjects, OutdatedExports, Store};
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
@@ -42,8 +46,10 @@ pub(crate) use nodes::{
 };
 pub use question::{OpenQuestion, OpenReason};
 
+use existing::ComparisonExtent;
 use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
+use recreated::RecreatedShoots;
 use shadows::RevisionFiles;
 use shoots::ReferencedProfiles;
 
@@ -139,9 +145,31 @@ pub fn diff<T>(
 
 /// Compares two revisions like [`diff`], and passes the complete result to `consume`.
 pub(crate) fn compare_revisions<T>(
-    mut revisions: Revisions<'_>,
+    revisions: Revisions<'_>,
     settings: &Settings,
     consume: impl FnOnce(&Comparison<'_>) -> T,
+) -> T {
+    let extent = ComparisonExtent::Deployment;
+    compare(revisions, settings, extent, |comparison, _| {
+        consume(comparison)
+    })
+}
+
+/// Like [`compare_revisions`], but takes the old revision as deployed. The problems that it already
+/// has in untouched objects are passed separately.
+pub(crate) fn compare_with_base<T>(
+    revisions: Revisions<'_>,
+    settings: &Settings,
+    consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
+) -> T {
+    compare(revisions, settings, ComparisonExtent::Change, consume)
+}
+
+fn compare<T>(
+    mut revisions: Revisions<'_>,
+    settings: &Settings,
+    extent: ComparisonExtent,
+    consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
 ) -> T {
     let sources = revisions.sources;
     let unchanged = unreadable::unchanged_documents(&revisions.old, &revisions.new);
@@ -174,7 +202,7 @@ pub(crate) fn compare_revisions<T>(
         sides = [&*old, &*new].map(|files| Landscape::new(files));
     }
     let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
-    new_side.recreate_shoots(&mut old_side, sources);
+    let create_only = new_side.recreate_shoots(&mut old_side, sources);
     let is_fully_readable = hidden_before.is_empty() && hidden_after.is_empty();
     let (mut pairs, ambiguous) = pair_objects(
         &old_side,
@@ -185,9 +213,21 @@ pub(crate) fn compare_revisions<T>(
     // An object is not added or removed if it may be in an unreadable document.
     pairs.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
     let revisions = [&old_side, &new_side, &shared];
-    let (mut findings, contents) =
-        findings::predict_apply(&pairs, &ambiguous, &exports, revisions, sources, settings);
-    let shoots = contents.each_ref().map(MaterializedObjects::landscape);
+    let changes = findings::list_changes(&pairs, &ambiguous, &shared);
+    let outdated = match extent {
+        ComparisonExtent::Deployment => OutdatedExports::default(),
+        ComparisonExtent::Change => {
+            OutdatedExports::new(Store::new(sources, settings), &changes, &exports)
+        }
+    };
+    let exports = outdated.update(&exports);
+    let prediction =
+        findings::predict_apply(&changes, &exports, revisions, sources, settings, extent);
+    let mut findings = prediction.findings;
+    let shoots = prediction
+        .shoots
+        .each_ref()
+        .map(MaterializedObjects::landscape);
     let revision = |files, landscape| RevisionFiles {
         files: [files, context],
         landscapes: [landscape, &shared],
@@ -225,8 +265,25 @@ pub(crate) fn compare_revisions<T>(
     });
     let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &compared.snapshots;
-    let nodes = NodePlan::new(&pairs, &compared, &exports, &rejected);
+    let recreated = RecreatedShoots::new(&pairs, &create_only, sources);
+    let nodes = NodePlan::new(
+        &recreated.exclude_from(&pairs),
+        &compared,
+        &exports,
+        &rejected,
+    );
     nodes.mark_explained(&mut objects, &mut details, after);
+    recreated.add_edits(&mut objects, &mut details);
+    for gaps in [
+        stored_coverage::find_missing_shoots(&pairs, &exports, &shared, sources),
+        unseen_shoots::find_unseen_users(&pairs, &objects, &details, &compared, &rejected),
+    ] {
+        unchecked.extend(gaps.unknown);
+        notes.extend(gaps.notes);
+    }
+    notes.extend(stored_coverage::report_outdated_exports(
+        &outdated, &exports, &pairs,
+    ));
     for (object, details) in objects.iter().zip(&mut details) {
         notes.extend(missing_shoots::add_potential_risks(object, details, after));
     }
@@ -253,16 +310,16 @@ pub(crate) fn compare_revisions<T>(
         notes,
     }
     .with_rendering(&details, sources, needs_users);
-    let items = new_side.items.iter().chain(&shared.items);
-    let known_shoots = items.filter(|item| item.object.kind == ObjectKind::Shoot);
     let mut comparison = Comparison {
         diff,
-        coverage: Some(ShootCounts::new(sources, known_shoots.count())),
+        coverage: Some(ShootCounts::for_change(
+            sources, &new_side, &shared, &exports,
+        )),
         details,
         nodes,
     };
     comparison.locate_in_sources(sources);
-    consume(&comparison)
+    consume(&comparison, prediction.existing)
 }
 
 impl<'s> Revisions<'s> {

@@ -18,7 +18,7 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Revisions, compare_revisions};
+use crate::ops::diff::{Revisions, compare_with_base};
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {
@@ -79,7 +79,7 @@ impl EditedFiles {
         consume: impl FnOnce(&Assessment<'_>) -> T,
     ) -> T {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
-        compare_revisions(self.parse_revisions(inputs), settings, |comparison| {
+        compare_with_base(self.parse_revisions(inputs), settings, |comparison, _| {
             consume(&Assessment::new(
                 comparison,
                 &self.sources,

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use super::EditedFiles;
 use crate::analysis::impact::AffectedPool;
-use crate::analysis::landscape::{InputFile, parse_files};
+use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
@@ -66,15 +66,16 @@ impl EditedFiles {
             let is_obstacle = |error: &Finding| {
                 !request.may_need_server_side || error.rule != client_side_apply::RULE.name
             };
-            // `check` also fails on errors that the edit has no part in, such as a Shoot's drift.
-            let causes_errors = || {
-                let new_errors = || self.new_errors(&parse_files(sources, &inputs), settings);
-                assessment.summary.count(Category::Error) > 0
-                    && new_errors().iter().any(is_obstacle)
-            };
+            let causes_errors = assessment.items.iter().any(|item| match &item.content {
+                _ if item.category != Category::Error => false,
+                ItemContent::Finding(error) => {
+                    error.severity == Severity::Error && is_obstacle(error)
+                }
+                _ => true,
+            });
             let obstacle = if find_rejections(&assessment).any(is_obstacle) {
                 Some(EditObstacle::Rejected)
-            } else if causes_errors() {
+            } else if causes_errors {
                 Some(EditObstacle::NewError)
             } else {
                 let shoots = find_broken_maintenance(&assessment).unwrap_or_default();

@@ -1,6 +1,7 @@
 //! Collects the objects that use an entry, or might.
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::path::FieldPath;
@@ -15,6 +16,8 @@ pub(super) struct EntryUsage<'a> {
     pub hides_users: bool,
     pub may_be_used: bool,
     pub knows_shoots: bool,
+    /// Whether some namespaces were not read.
+    is_partial_fleet: bool,
 }
 
 /// A Shoot that uses the entry.
@@ -35,6 +38,7 @@ impl<'a> EntryUsage<'a> {
         let mut usage = Self {
             hides_users: profile.listed(entry).is_some_and(|entry| entry.is_hidden),
             knows_shoots: true,
+            is_partial_fleet: describe_partial_fleet(profile.item, snapshot.sources).is_some(),
             ..Self::default()
         };
         for user in users.definite {
@@ -75,7 +79,10 @@ impl<'a> EntryUsage<'a> {
     }
 
     pub(crate) fn is_uncertain(&self) -> bool {
-        self.may_be_used || self.hides_users || !self.orphaned_shoots.is_empty()
+        self.may_be_used
+            || self.is_partial_fleet
+            || self.hides_users
+            || !self.orphaned_shoots.is_empty()
     }
 
     /// Whether the input shows that no Shoot uses the entry. An input without Shoots does not.

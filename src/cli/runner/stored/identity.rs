@@ -85,11 +85,6 @@ impl ManifestIndex {
         self.files.contains_key(key)
     }
 
-    pub(crate) fn has_cloud_profile(&self) -> bool {
-        let kind = ObjectKind::CloudProfile.as_str();
-        self.files.keys().any(|key| key.kind == kind)
-    }
-
     pub(crate) fn namespaces(&self) -> BTreeSet<&str> {
         let namespaces = self.files.keys().map(|key| key.namespace.as_str());
         // A template is not a namespace.

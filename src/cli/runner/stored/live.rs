@@ -92,8 +92,6 @@ impl std::error::Error for LiveError {}
 pub(super) struct LiveQuery<'a> {
     pub needs_shoots: bool,
     pub manifest_namespaces: BTreeSet<&'a str>,
-    /// Whether the namespace of the context may stand in for all namespaces.
-    pub may_use_context: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -175,8 +173,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
             result => return result.map(|()| None),
         };
         let known = self.reader.namespaces().len();
-        let has_default =
-            query.may_use_context && self.get_unless_forbidden(resource, Scope::Default)?;
+        let has_default = self.get_unless_forbidden(resource, Scope::Default)?;
         // The objects show which namespace that was.
         let namespaces = self.reader.namespaces().skip(known);
         let mut permitted: BTreeSet<String> = namespaces.map(str::to_owned).collect();

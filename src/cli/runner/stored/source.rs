@@ -16,7 +16,7 @@ use crate::cli::disk::describe_io_error;
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::Confinement;
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Io, inputs, memory, progress};
 
 /// A file with one of these extensions, or that of a manifest, is never skipped.
@@ -81,7 +81,6 @@ pub(super) struct ExportSource<'r> {
     reader: &'r InputReader<'r>,
     indexes: &'r [ManifestIndex],
     needs_shoots: bool,
-    subject: CommandSubject,
     loaded: Vec<(Vec<ExportInput>, Vec<Rc<LoadedExport>>)>,
     /// The objects of `--stored`, which take precedence over those in ordinary input files.
     pub preferred: KnownRevisions,
@@ -97,7 +96,6 @@ impl<'r> ExportSource<'r> {
             reader,
             indexes,
             needs_shoots: command.needs_shoots,
-            subject: command.subject,
             loaded: Vec::new(),
             preferred: KnownRevisions::default(),
         }
@@ -190,9 +188,6 @@ impl<'r> ExportSource<'r> {
                 let namespaces = kubectl.read(&LiveQuery {
                     needs_shoots: self.needs_shoots,
                     manifest_namespaces: namespaces.collect(),
-                    // One project cannot show that a change to a CloudProfile is safe.
-                    may_use_context: self.subject != CommandSubject::Manifests
-                        || !self.indexes.iter().any(ManifestIndex::has_cloud_profile),
                 });
                 return Ok(Some(ExportLabel {
                     name: kubectl.cluster_name(),

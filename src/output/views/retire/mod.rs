@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::analysis::messages::codes::codes;
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKey, EntryKind, required_fields};
@@ -407,7 +408,12 @@ impl<'a> RetireReport<'a> {
                 "The profile already has {errors}; run `cpcap lint` for details."
             ));
         }
-        if plan.are_elsewhere {
+        if let Some(namespaces) = describe_partial_fleet(plan.profile, plan.sources) {
+            lines.push(format!(
+                "Only the Shoots in {namespaces} were read, so other projects may use it. Pass an \
+                 export of all namespaces with --stored."
+            ));
+        } else if plan.are_elsewhere {
             lines.push(messages::describe_shadowed_profile(plan.profile).replace('`', ""));
         } else if !self.knows_shoots {
             lines.push(

@@ -1,0 +1,183 @@
+//! Reports where the stored objects do not describe what a change is applied to.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::messages::{describe_object, join_truncated, quoted};
+use crate::base::coverage::{SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
+use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::check::apply::OutdatedExports;
+use crate::ops::diff::ChangeState;
+use crate::ops::diff::objects::ObjectPair;
+
+/// The code of the note about an export that is older than the base.
+const OUTDATED_EXPORT: &str = "input/outdated-export";
+const MAX_LISTED: usize = 3;
+
+/// The findings about missing input.
+#[derive(Default)]
+pub(super) struct InputGaps {
+    /// Those that leave the result unknown.
+    pub unknown: Vec<Finding>,
+    pub notes: Vec<Finding>,
+}
+
+pub(super) fn report_gap(
+    code: &'static str,
+    item: &DecodedObject<'_>,
+    message: String,
+    help: &str,
+) -> Finding {
+    let place = item.name_at();
+    Finding {
+        subject: Arc::clone(item.subject()),
+        help: Some(help.to_owned()),
+        ..Finding::without_rule(code, Severity::Warning, Origin::Input, place, message)
+    }
+}
+
+/// Finds the changed Shoots that should be among the stored objects, but are not. `exports` are the
+/// stored objects that have a manifest, and `context` has the others.
+pub(super) fn find_missing_shoots(
+    pairs: &[ObjectPair<'_>],
+    exports: &[DecodedObject<'_>],
+    context: &Landscape<'_>,
+    sources: &Sources,
+) -> InputGaps {
+    let mut gaps = InputGaps::default();
+    if sources.deployment().stored_files.is_empty() {
+        return gaps;
+    }
+    let stored: HashSet<_> = exports.iter().map(DecodedObject::key).collect();
+    let mut namesakes: HashMap<&str, Vec<&DecodedObject<'_>>> = HashMap::new();
+    let is_shoot = |item: &&DecodedObject<'_>| item.object.kind == ObjectKind::Shoot;
+    for item in context.items.iter().filter(is_shoot) {
+        if item.is_stored_state(sources) {
+            let name = *item.object.meta.name;
+            namesakes.entry(name).or_default().push(item);
+        }
+    }
+    for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
+        let Some(shoot) = pair.new.filter(is_shoot) else {
+            continue;
+        };
+        if stored.contains(&shoot.key()) || shoot.is_stored_state(sources) {
+            continue;
+        }
+        let namesakes = namesakes.get(*shoot.object.meta.name);
+        let namesakes = namesakes.map_or(&[][..], Vec::as_slice);
+        let mut candidates = namesakes.to_vec();
+        candidates.retain(|other| lacks_namespace(shoot) || lacks_namespace(other));
+        match pair.state {
+            ChangeState::Changed if candidates.is_empty() => {
+                gaps.notes.push(report_absent(shoot, namesakes, sources));
+            }
+            ChangeState::Changed => gaps.unknown.push(report_unmatched(shoot, &candidates)),
+            ChangeState::Added if !candidates.is_empty() && !shoot.is_create_only(sources) => {
+                gaps.notes.push(report_unmatched(shoot, &candidates));
+            }
+            _ => {}
+        }
+    }
+    gaps
+}
+
+/// Whether the deployer supplies the namespace, as a default or as a variable.
+fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
+    let namespace = shoot.object.namespace();
+    let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    matches!(namespace, "" | "default") || !namespace.bytes().all(is_name)
+}
+
+fn label_namesakes(shoots: &[&DecodedObject<'_>]) -> Vec<Label> {
+    let label = |shoot: &&DecodedObject<'_>| Label {
+        place: shoot.name_at(),
+        text: format!("stored as {}", quoted(&shoot.object.qualified())),
+    };
+    shoots.iter().take(MAX_LISTED).map(label).collect()
+}
+
+fn report_unmatched(shoot: &DecodedObject<'_>, candidates: &[&DecodedObject<'_>]) -> Finding {
+    let names = candidates
+        .iter()
+        .map(|other| quoted(&other.object.qualified()));
+    let message = format!(
+        "without the namespace, cpcap cannot tell whether this is the stored Shoot {}, so the \
+         change was not checked against it",
+        join_truncated(names, MAX_LISTED, MAX_LISTED)
+    );
+    let help = "set `metadata.namespace` to the namespace that the Shoot is deployed to";
+    Finding {
+        related: label_namesakes(candidates),
+        ..report_gap(SHOOT_NOT_STORED, shoot, message, help)
+    }
+}
+
+fn report_absent(
+    shoot: &DecodedObject<'_>,
+    namesakes: &[&DecodedObject<'_>],
+    sources: &Sources,
+) -> Finding {
+    let message = "this existing Shoot is not among the stored objects, so the change was checked \
+                   only against its old manifest";
+    let exports = &sources.deployment().exports;
+    let mut read = exports
+        .iter()
+        .filter_map(|export| export.namespaces.as_ref());
+    let help = if read.any(|names| !names.iter().any(|name| name == shoot.object.namespace())) {
+        "read its namespace too, with `--namespace`"
+    } else if exports.iter().all(|export| export.shoots == 0) {
+        "export the Shoots too; without the right to list all namespaces, use `kubectl get -n`"
+    } else {
+        "check its name and namespace, and that the export is current"
+    };
+    Finding {
+        related: label_namesakes(namesakes),
+        ..report_gap(SHOOT_NOT_STORED, shoot, message.to_owned(), help)
+    }
+}
+
+/// Says which exported objects lack edits of the base, and what was assumed about them.
+pub(super) fn report_outdated_exports(
+    outdated: &OutdatedExports<'_>,
+    exports: &[DecodedObject<'_>],
+    pairs: &[ObjectPair<'_>],
+) -> Vec<Finding> {
+    let mut notes = Vec::new();
+    let changed = pairs.iter().filter(|pair| pair.is_selected_change());
+    let changed: HashMap<_, _> = changed
+        .filter_map(ObjectPair::item)
+        .map(|item| (item.key(), item))
+        .collect();
+    if let Some(&first) = outdated.outdated.first().filter(|_| !changed.is_empty()) {
+        let positions = outdated.outdated.iter();
+        let names = positions.map(|position| describe_object(&exports[*position]));
+        let message = format!(
+            "the stored objects lack edits that the base has made to {}; cpcap assumed that they \
+             have been deployed since",
+            join_truncated(names, MAX_LISTED, MAX_LISTED)
+        );
+        let place = exports[first].name_at();
+        let (code, origin) = (OUTDATED_EXPORT, Origin::Input);
+        notes.push(Finding::without_rule(
+            code,
+            Severity::Note,
+            origin,
+            place,
+            message,
+        ));
+    }
+    for position in &outdated.reverted {
+        let message = "the change undoes an edit that the stored Shoot does not have. It was \
+                       checked as if that edit was never deployed";
+        let help = "if it has been deployed, check again with a current export";
+        let shoot = changed.get(&exports[*position].key());
+        notes.extend(
+            shoot.map(|shoot| report_gap(UNDEPLOYED_EDIT, shoot, message.to_owned(), help)),
+        );
+    }
+    notes
+}
