@@ -7,11 +7,13 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 
-/// What becomes of the stored object that has the name of a create-only Shoot of the base.
+/// What becomes of the stored object that has the name of a create-only Shoot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StoredInstance {
-    /// Its manifest is unchanged, so it counts like any Shoot that is only stored.
+    /// The manifest is unchanged, so it counts like any Shoot that is only stored.
     Remains,
+    /// The manifest is new. It may overwrite the Shoot, but cannot show that it is gone.
+    MayBeUpdated,
     /// It is deleted, and perhaps created anew.
     Deleted,
 }
@@ -29,26 +31,28 @@ pub(super) fn classify_stored_instances(
     new: &Landscape<'_>,
     sources: &Sources,
 ) -> HashMap<OwnedObjectKey, StoredInstance> {
-    let previous = old.items.iter().filter(|item| item.is_create_only(sources));
-    let previous: HashMap<_, _> = previous
-        .map(|item| (item.object.owned_key(), item))
-        .collect();
-    if previous.is_empty() {
-        return HashMap::new();
+    let mut instances = HashMap::new();
+    if sources.deployment().create_only_files.is_empty() {
+        return instances;
     }
-    let current = new.items.iter().map(|item| (item.object.owned_key(), item));
-    let current: HashMap<_, _> = current.collect();
-    let instances = previous.into_iter().filter_map(|(key, old)| {
-        let instance = match current.get(&key) {
-            Some(new) if !new.is_create_only(sources) => return None,
-            Some(new) if new.is_equivalent(old) && new.source.place() == old.source.place() => {
-                StoredInstance::Remains
-            }
-            _ => StoredInstance::Deleted,
+    let previous = old.items.iter().map(|item| (item.key(), item));
+    let previous: HashMap<_, _> = previous.collect();
+    for item in old.items.iter().filter(|item| item.is_create_only(sources)) {
+        instances.insert(item.object.owned_key(), StoredInstance::Deleted);
+    }
+    for item in &new.items {
+        let is_unchanged = |old: &DecodedObject<'_>| {
+            old.is_equivalent(item) && old.source.place() == item.source.place()
         };
-        Some((key, instance))
-    });
-    instances.collect()
+        let key = item.object.owned_key();
+        match previous.get(&item.key()) {
+            _ if !item.is_create_only(sources) => instances.remove(&key),
+            None => instances.insert(key, StoredInstance::MayBeUpdated),
+            Some(old) if is_unchanged(old) => instances.insert(key, StoredInstance::Remains),
+            Some(_) => None,
+        };
+    }
+    instances
 }
 
 impl Landscape<'_> {

@@ -91,16 +91,24 @@ impl<'t> Landscape<'t> {
             .chain(&old.items)
             .chain(&new.items)
             .map(|item| item.object.owned_key())
-            .filter(|key| instances.get(key) != Some(&StoredInstance::Remains))
             .collect();
-        let has_manifest = |item: &DecodedObject<'_>| {
-            item.is_stored_state(sources) && keys.contains(&item.object.owned_key())
+        let key_with_manifest = |item: &DecodedObject<'_>| {
+            let key = item
+                .is_stored_state(sources)
+                .then(|| item.object.owned_key());
+            key.filter(|key| keys.contains(key))
         };
+        let is_updated = |key| {
+            matches!(
+                instances.get(&key),
+                None | Some(StoredInstance::MayBeUpdated)
+            )
+        };
+        let is_replaced = |key| matches!(instances.get(&key), None | Some(StoredInstance::Deleted));
         let exports = self.items.iter();
-        let exports = exports
-            .filter(|item| has_manifest(item) && !instances.contains_key(&item.object.owned_key()));
+        let exports = exports.filter(|item| key_with_manifest(item).is_some_and(is_updated));
         let exports = exports.map(|item| item.with_content(None)).collect();
-        self.retain(|_, item| !has_manifest(item));
+        self.retain(|_, item| !key_with_manifest(item).is_some_and(is_replaced));
         exports
     }
 }

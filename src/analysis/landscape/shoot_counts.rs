@@ -49,13 +49,14 @@ impl ShootCounts {
         let shoots = || new.items.iter().chain(&context.items).filter(is_shoot);
         let manifests = || shoots().filter(|shoot| !shoot.is_stored_state(sources));
         let keys: HashSet<_> = manifests().map(DecodedObject::key).collect();
-        let removed = exports.iter().filter(is_shoot);
-        let removed = removed.filter(|shoot| !keys.contains(&shoot.key()));
+        let stored = shoots().filter(|shoot| shoot.is_stored_state(sources));
+        let stored = stored.chain(exports.iter().filter(is_shoot));
+        let only_stored = stored.filter(|shoot| !keys.contains(&shoot.key())).count();
         let exports = sources.deployment().exports.clone();
         // The stored instance of a removed create-only Shoot is in none of the lists.
         let stored = exports.iter().map(|export| export.shoots);
         Self {
-            shoots: stored.fold(shoots().count() + removed.count(), usize::max),
+            shoots: stored.fold(manifests().count() + only_stored, usize::max),
             shoots_in_manifests: manifests().count(),
             exports,
         }

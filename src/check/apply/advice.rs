@@ -3,13 +3,15 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Label};
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
 use crate::check::apply::passes::AppliedObject;
+use crate::check::apply::request::merge_request;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
-use crate::check::rules::change::{apply_order, circular_dependency};
+use crate::check::rules::change::{apply_order, circular_dependency, removed_in_use};
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
 fn retry_rejected<'r, 'a>(
@@ -110,6 +112,41 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
                         text: text.to_owned(),
                     });
                 }
+            }
+        }
+    }
+}
+
+/// Points the rejection of a removal to the entry in the old manifest instead of the export, which
+/// identifies it with the edit.
+pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+    let is_removal = |finding: &Finding| finding.rule == removed_in_use::RULE.name;
+    for result in results {
+        let id = result.request.id;
+        let Some(old) = store.get(id).and_then(|stored| stored.last_applied) else {
+            continue;
+        };
+        if store.export(id).is_none() || !result.findings.iter().any(is_removal) {
+            continue;
+        }
+        let old = StoredObject::from_manifest(old);
+        let (request, _) = merge_request(result.request, Some(&old), ApplyMode::Replace);
+        let twins = store.validate(&[&request]).concat();
+        let labels: HashMap<_, _> = twins
+            .iter()
+            .filter_map(|twin| Some((&twin.message, twin.related.first()?)))
+            .collect();
+        for finding in result
+            .findings
+            .iter_mut()
+            .filter(|finding| is_removal(finding))
+        {
+            if let Some((label, &twin)) = finding
+                .related
+                .first_mut()
+                .zip(labels.get(&finding.message))
+            {
+                label.clone_from(twin);
             }
         }
     }

@@ -242,6 +242,7 @@ fn explain_results<'a>(
     if objects.iter().any(is_newly_rejected) {
         drift::explain_assumed_versions(objects, after);
         advice::explain_dependencies(objects, after);
+        advice::point_to_old_manifests(objects, after);
         advice::explain_profile_restrictions(objects, before);
         advice::explain_existing_errors(objects, before);
     } else if after.mode == ApplyMode::Flux {
@@ -268,7 +269,10 @@ fn load_exports<'a>(
     }
     let mut manifests: HashMap<_, Vec<(usize, &DecodedObject<'a>)>> = HashMap::new();
     for (id, change) in changes.iter().enumerate() {
-        if let Some(manifest) = change.old.or(change.new) {
+        let manifest = change.old.or(change.new);
+        if let Some(manifest) =
+            manifest.filter(|item| !item.is_stored_state(store.sources) || change.is_selected)
+        {
             manifests
                 .entry(object_name(manifest))
                 .or_default()

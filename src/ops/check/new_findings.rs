@@ -11,9 +11,10 @@ use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::is_rejection;
 use crate::check::lint::LintOutcome;
+use crate::check::rules::change::removed_in_use;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{ChangeState, Comparison};
+use crate::ops::diff::{ChangeState, Comparison, Diff, drop_follow_up_errors};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -155,6 +156,8 @@ impl LintComparison {
         }
         self.warnings
             .retain(|finding| !noted.contains(&(finding.rule, finding.place)));
+        drop_follow_up_errors(&mut self.errors, &diff.refused);
+        drop_errors_after_rejected_removal(&mut self.errors, diff);
         drop_inherited_errors(&mut self.errors, &diff.refused);
         drop_inherited_errors(&mut self.existing, &existing);
         // Flux applies nothing while the dry run of any object fails.
@@ -170,6 +173,31 @@ impl LintComparison {
         }
         self.existing.append(&mut existing);
     }
+}
+
+/// Drops the errors that untouched NamespacedCloudProfiles would have if a rejected removal from
+/// their parent took effect.
+fn drop_errors_after_rejected_removal(errors: &mut Vec<Finding>, diff: &Diff<'_>) {
+    let removals = diff.refused.iter();
+    let removals = removals.filter(|error| error.rule == removed_in_use::RULE.name);
+    let users = removals.flat_map(|error| error.related.iter().skip(1));
+    let files: HashSet<_> = users.map(|label| label.place.file).collect();
+    let changed = diff.objects.iter();
+    let changed = changed.filter(|object| object.state != ChangeState::Same);
+    let changed: HashSet<_> = changed
+        .map(|object| object.item.object.qualified())
+        .collect();
+    let is_in_child = |error: &Finding| {
+        error.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
+            && !changed.contains(&error.subject.qualified())
+    };
+    // A rejection points to only the first few users. The others have errors of the same rules.
+    let rules: HashSet<_> = errors
+        .iter()
+        .filter(|error| is_in_child(error) && files.contains(&error.place.file))
+        .map(|error| error.rule)
+        .collect();
+    errors.retain(|error| !rules.contains(error.rule) || !is_in_child(error));
 }
 
 /// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.

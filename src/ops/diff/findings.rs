@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::source_map::SourceMap;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
@@ -15,10 +16,20 @@ use crate::check::lint;
 use crate::check::rules::{self, RuleRole};
 use crate::check::suppress::set_anchors;
 use crate::ops::diff::ChangeState;
-use crate::ops::diff::existing::{ComparisonExtent, summarize_existing};
 use crate::ops::diff::objects::ObjectPair;
-use crate::ops::diff::repeated_errors::fold_repeated_errors;
+use crate::ops::diff::repeated_errors::{
+    drop_follow_up_errors, fold_repeated_errors, merge_drift_warnings,
+};
 use crate::ops::diff::stored_shoots::select_shoots;
+
+/// What a comparison is responsible for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ComparisonExtent {
+    /// Everything that applying the new revision to the stored objects does.
+    Deployment,
+    /// Only what the change adds to deploying the old revision.
+    Change,
+}
 
 /// The result of applying a change.
 pub(super) struct ApplyPrediction<'a> {
@@ -65,6 +76,9 @@ pub(super) fn predict_apply<'a>(
     let mut findings = collect_findings(&mut simulation, [old, new, context], sources, settings);
     let mut existing = std::mem::take(&mut simulation.existing);
     if extent == ComparisonExtent::Change {
+        merge_drift_warnings(&mut findings);
+        merge_drift_warnings(&mut existing);
+        drop_follow_up_errors(&mut findings, &[]);
         // An export that matches several manifests is reported without applying any of them.
         let changed = changes.iter().filter(|change| change.is_changed);
         let changed = changed.filter_map(|change| change.new.or(change.old));
@@ -81,11 +95,15 @@ pub(super) fn predict_apply<'a>(
     let files = new.files().iter().chain(context.files());
     set_anchors(&mut existing, files.copied());
     lint::sort_findings(&mut existing, sources);
+    let map = SourceMap::new(sources);
+    for finding in &mut existing {
+        map.relocate(finding);
+    }
     let is_updated = |id: usize| changes[id].is_changed && changes[id].old.is_some();
     let shoots = select_shoots(&simulation, is_updated);
     ApplyPrediction {
         findings,
-        existing: summarize_existing(existing, sources),
+        existing,
         shoots: [simulation.stored(&shoots), simulation.merged(&shoots)],
     }
 }

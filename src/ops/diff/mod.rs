@@ -4,7 +4,6 @@
 
 mod changed;
 mod comparison;
-mod existing;
 mod field_edits;
 mod findings;
 mod inherited;
@@ -45,8 +44,9 @@ pub(crate) use nodes::{
     NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
 };
 pub use question::{OpenQuestion, OpenReason};
+pub(crate) use repeated_errors::drop_follow_up_errors;
 
-use existing::ComparisonExtent;
+use findings::ComparisonExtent;
 use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
 use recreated::RecreatedShoots;

@@ -18,6 +18,7 @@ use super::exports::shoot;
 use crate::common::{Dir, Ran, root};
 
 const EMPTY_LIST: &str = r#"{"apiVersion": "v1", "items": [], "kind": "List"}"#;
+const HUGE: &str = "  - {name: huge, cpu: '8', gpu: '0', memory: 32Gi}";
 
 fn profile() -> String {
     fs::read_to_string(root().join("testdata/check/profile.yaml")).unwrap()
@@ -136,17 +137,43 @@ fn a_project_member_reads_the_namespace_of_the_context() {
     );
 }
 
+/// Runs a command as a project member, with `new.yaml` as the edited `profile.yaml`.
+fn run_as_member(new: &str, args: &[&str]) -> Ran {
+    let tools = install_kubectl(&member_script());
+    let dir = Dir::with(&[("profile.yaml", &profile()), ("new.yaml", new)]);
+    let env = [("PATH", tools.path().to_str().unwrap())];
+    dir.run_with(&[args, &["--live"]].concat(), "", &env)
+}
+
 #[test]
-fn one_project_does_not_vouch_for_a_cloud_profile() {
-    for args in [&["lint"][..], &["retire", "kubernetes", "1.31.7"]] {
-        let (ran, _) = run_with_script(&member_script(), args);
-        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
-        assert_eq!(
-            ran.stderr,
-            "cpcap: --live: kubectl failed: Error from server (Forbidden): denied; select what you \
-             may list with --namespace\n"
-        );
-    }
+fn one_project_does_not_vouch_for_a_removal() {
+    let diff = |new: &str| {
+        let args = ["diff", "profile.yaml", "new.yaml", "--format=json"];
+        let report: Value = serde_json::from_str(&run_as_member(new, &args).stdout).unwrap();
+        let is_open = report.to_string().contains("input/partial-fleet");
+        (report["verdict"].as_str().unwrap().to_owned(), is_open)
+    };
+    let removal = diff(&profile().replace("1.31.7", "1.31.8"));
+    assert_eq!(removal, ("notKnown".to_owned(), true));
+    let addition =
+        diff(&profile().replace("  machineTypes:\n", &format!("  machineTypes:\n{HUGE}\n")));
+    assert_eq!(addition, ("accepted".to_owned(), false));
+}
+
+#[test]
+fn retire_does_not_remove_what_only_one_project_has_stopped_using() {
+    let ran = run_as_member(
+        "",
+        &[
+            "retire",
+            "kubernetes",
+            "1.31.7",
+            "profile.yaml",
+            "--format=json",
+        ],
+    );
+    let plan: Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert_eq!(plan["state"], "announce", "{}", ran.stdout);
 }
 
 #[test]

@@ -120,6 +120,7 @@ fn find_duplicate_shoots<'a>(
         let is_duplicate = (is_one_landscape || is_beside && other.source.was_searched())
             && item.file != other.file
             && !is_paired
+            && !other.is_stored_state(revisions.sources)
             && !item.hides_key()
             && !item.is_equivalent(other);
         (is_duplicate && reported.insert(item.key())).then(|| AmbiguousGroup {
