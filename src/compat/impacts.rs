@@ -103,6 +103,8 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             old: impact.old,
             new: impact.new,
             pools: impact.pools,
+            forced_targets: Vec::new(),
+            past_expiration: None,
         }
     }
 }

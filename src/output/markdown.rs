@@ -196,6 +196,15 @@ pub(crate) fn escape_comment(text: &str) -> String {
     escaped
 }
 
+/// Escapes text for a table cell in a pull request comment. A `|` would end the cell even inside a
+/// code span, so text that has one loses its code spans.
+pub(crate) fn escape_comment_cell(text: &str) -> String {
+    match text.contains('|') {
+        true => escape_comment(&text.replace('`', "'")),
+        false => escape_comment(text),
+    }
+}
+
 /// Wraps mentions, issue references and URLs in code spans, and returns the new text with all its
 /// code spans. Escaping is not enough, because GitHub and GitLab link them after rendering.
 fn quote_references(text: &str, code: &[Range<usize>]) -> (String, Vec<Range<usize>>) {

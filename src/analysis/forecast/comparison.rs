@@ -4,7 +4,8 @@ use std::cell::Cell;
 
 use super::regressions::ForecastComparison;
 use super::{
-    Forecast, ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, Regression, UpdateChange,
+    ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, Regression, ScheduledUpdate,
+    UpdateChange,
 };
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::shoot::Shoot;
@@ -12,32 +13,31 @@ use crate::gardener::maintenance::{
     Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
 };
 
-/// Lists the ways in which a Shoot is worse off. Each array holds the old and the new revision.
+/// How a change alters the forecast of a Shoot.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ForecastDifference<'a> {
+    /// The ways in which the Shoot is worse off.
+    pub regressions: Vec<Regression<'a>>,
+    /// The updates that only the new revision has.
+    pub updates: Vec<ScheduledUpdate<'a>>,
+}
+
+/// Compares the forecasts of a Shoot. Each array holds the old and the new revision.
 ///
 /// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
 /// in both.
-pub(crate) fn find_regressions<'a>(
+pub(crate) fn compare_forecasts<'a>(
     forecasters: [&Forecaster<'_, 'a>; 2],
     [old, new]: [ForecastSubject<'_, 'a>; 2],
     edits: Option<&ProfileEdits<'_>>,
-) -> Vec<Regression<'a>> {
+) -> ForecastDifference<'a> {
     if !old.is_maintained() || !new.is_maintained() {
-        return Vec::new();
+        return ForecastDifference::default();
     }
     let [old_forecaster, forecaster] = forecasters;
     let is_affected =
         |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
     let checks_state = is_affected(&Cluster::new(new.shoot));
-    let compare = |before: &Forecast<'a>, after: &Forecast<'a>| {
-        let comparison = ForecastComparison {
-            forecasters,
-            old: before,
-            new: after,
-            regressions: Vec::new(),
-        };
-        comparison.find_regressions()
-    };
-
     // If nothing is worse than the best that could have happened, the old Shoot is not validated.
     // Nor is a later window that the old revision has too: if it fails, it fails in both.
     let best = old_forecaster.forecast_optimistically(old.shoot);
@@ -52,8 +52,20 @@ pub(crate) fn find_regressions<'a>(
         is_unchanged
     };
     let mut after = forecaster.forecast(new, checks_state, &is_unchanged);
-    if compare(&best, &after).is_empty() {
-        return Vec::new();
+    let comparison = ForecastComparison::new(forecasters, &best, &after);
+    // The change may unblock an update that was already due.
+    let mut next = after
+        .windows
+        .iter()
+        .filter(|window| window.simulated.date.is_none());
+    let may_unblock = comparison.shares_next_update()
+        && (checks_state
+            || next.any(|window| {
+                edits.is_none_or(|edits| edits.affects_window(new.shoot, &window.simulated))
+            }));
+    let difference = comparison.find_difference();
+    if difference.regressions.is_empty() && !may_unblock {
+        return difference;
     }
     if has_skipped.get() {
         after = forecaster.forecast(new, checks_state, &|_| false);
@@ -69,7 +81,7 @@ pub(crate) fn find_regressions<'a>(
         !is_affected(&window.cluster) && !is_affected(&result) && after.windows.iter().any(is_same)
     };
     let before = old_forecaster.forecast(old, checks_state, &is_admitted);
-    compare(&before, &after)
+    ForecastComparison::new(forecasters, &before, &after).find_difference()
 }
 
 /// Lists the versions of an unchanged Shoot for which the next window has a different result.

@@ -5,7 +5,7 @@
 use super::harm::{Harm, Regression, VersionMove, describe_step};
 use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
-use super::{Forecast, Forecaster};
+use super::{Forecast, ForecastDifference, Forecaster};
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
 use crate::gardener::shoot::{Rejection, RejectionCause, TypeName};
@@ -21,8 +21,21 @@ pub(super) struct ForecastComparison<'f, 'a> {
     pub regressions: Vec<Regression<'a>>,
 }
 
-impl<'a> ForecastComparison<'_, 'a> {
-    pub(crate) fn find_regressions(mut self) -> Vec<Regression<'a>> {
+impl<'f, 'a> ForecastComparison<'f, 'a> {
+    pub(super) fn new(
+        forecasters: [&'f Forecaster<'f, 'a>; 2],
+        old: &'f Forecast<'a>,
+        new: &'f Forecast<'a>,
+    ) -> Self {
+        Self {
+            forecasters,
+            old,
+            new,
+            regressions: Vec::new(),
+        }
+    }
+
+    pub(crate) fn find_difference(mut self) -> ForecastDifference<'a> {
         self.compare_admission();
         self.compare_rejected_windows();
         self.compare_blocked_images();
@@ -53,7 +66,10 @@ impl<'a> ForecastComparison<'_, 'a> {
                 }
             }
         }
-        self.regressions
+        ForecastDifference {
+            updates: self.find_new_updates(&self.regressions),
+            regressions: self.regressions,
+        }
     }
 
     fn add(&mut self, pool: Option<usize>, date: Option<Time>, harm: Harm<'a>) {
@@ -70,7 +86,7 @@ impl<'a> ForecastComparison<'_, 'a> {
         (in_place.then_some(index)).or_else(|| old.iter().position(|pool| pool.name == name))
     }
 
-    fn find_previous(&self, component: Component) -> Option<Component> {
+    pub(super) fn find_previous(&self, component: Component) -> Option<Component> {
         Some(match component {
             Component::ControlPlane => component,
             Component::Image(pool) => Component::Image(self.find_previous_pool(pool)?),

@@ -35,6 +35,10 @@ pub(crate) struct Change<'a> {
     pub new: Option<Place>,
     /// The affected worker pools of the Shoots in the input.
     pub pools: Vec<AffectedPool<'a>>,
+    /// The versions that an earlier expiration forces Shoots to, if none is in the input.
+    pub forced_targets: Vec<&'a str>,
+    /// The date by which a version is expired, if that has passed.
+    pub past_expiration: Option<Time>,
 }
 
 /// The harm that an impact does to the Shoots in [`Impact::pools`](super::Impact::pools).
@@ -112,6 +116,8 @@ impl<'a> Change<'a> {
             old: None,
             new: None,
             pools: Vec::new(),
+            forced_targets: Vec::new(),
+            past_expiration: None,
         }
     }
 

@@ -11,7 +11,7 @@ use crate::base::model::cloudprofile::{
     Capability, CapabilityDefinition, CloudProfile, ExpirableVersion,
 };
 use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::CurrentClassification;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::gardener::maintenance::just_after;
@@ -57,6 +57,10 @@ pub(super) fn compare_entries<'a>(
             if was != is {
                 let mut change = build_entry_change(ImpactDetail::Classification, *key);
                 change.causes = vec![ImpactCause::ChangedDates];
+                let mut transitions = after.transitions().into_iter();
+                change.past_expiration = transitions
+                    .find(|(date, stage)| *stage == Classification::Expired && *date < now)
+                    .map(|(date, _)| date);
                 (change.before, change.after) = (Some(was), Some(is));
                 (change.old, change.new) = (
                     old.place(locate_dates(*span_before, before)),

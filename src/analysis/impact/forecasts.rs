@@ -6,10 +6,11 @@ use std::sync::Arc;
 use super::causes::ProfileComparison;
 use super::risk::{PoolRegression, merge_risks};
 use super::risk_messages::describe_regression;
-use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk};
+use super::schedule::locate_updates;
+use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk, ShootUpdate};
 use crate::analysis::forecast::{
-    ForecastSubject, Forecaster, Regression, UpdateChange, equivalence_key, find_regressions,
-    find_update_changes, is_unaffected,
+    ForecastDifference, ForecastSubject, Forecaster, Regression, UpdateChange, compare_forecasts,
+    equivalence_key, find_update_changes, is_unaffected,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
@@ -37,7 +38,25 @@ pub(super) struct ProfileForecasts<'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
     forecasters: [Forecaster<'c, 'a>; 2],
     /// The results for unchanged Shoots, by their equivalence key.
-    shared: Memo<Vec<u8>, (Vec<Regression<'a>>, Vec<UpdateChange<'a>>)>,
+    shared: Memo<Vec<u8>, (ForecastDifference<'a>, Vec<UpdateChange<'a>>)>,
+}
+
+/// What a profile change does to one Shoot.
+#[derive(Default)]
+pub(super) struct ShootOutcome<'a> {
+    pub regressions: Vec<PoolRegression<'a>>,
+    /// How the next window differs.
+    pub next_window: Vec<UpdateChange<'a>>,
+    pub updates: Vec<ShootUpdate<'a>>,
+}
+
+/// What the edit of a Shoot does to its forecast.
+#[derive(Default)]
+struct EditedShootOutcome<'a> {
+    /// The regressions that the new profile also causes for the old Shoot.
+    by_profile: Vec<PoolRegression<'a>>,
+    by_shoot: Vec<PoolRegression<'a>>,
+    updates: Vec<ShootUpdate<'a>>,
 }
 
 impl<'c, 'a> ProfileForecasts<'c, 'a> {
@@ -56,10 +75,10 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         &self,
         user: &ReferencingShoot<'a>,
         stored: &Shoot<'a>,
-    ) -> (Vec<PoolRegression<'a>>, Vec<UpdateChange<'a>>) {
+    ) -> ShootOutcome<'a> {
         let (forecasters, edits) = (self.forecasters.each_ref(), self.comparison.edits);
         if is_unaffected(forecasters, edits, stored) {
-            return (Vec::new(), Vec::new());
+            return ShootOutcome::default();
         }
         let old = ForecastSubject {
             item: user.old,
@@ -68,55 +87,58 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         if !user.changed {
             let compare = || {
                 (
-                    find_regressions(forecasters, [old, old], Some(edits)),
+                    compare_forecasts(forecasters, [old, old], Some(edits)),
                     find_update_changes(forecasters, old, edits),
                 )
             };
             let key = equivalence_key(user.old);
-            let (regressions, updates) = self.shared.get_or_compute(key, compare);
-            return (
-                locate_regressions(regressions, user.new, stored, false),
-                updates,
-            );
+            let (difference, next_window) = self.shared.get_or_compute(key, compare);
+            return ShootOutcome {
+                regressions: locate_regressions(difference.regressions, user.new, stored, false),
+                next_window,
+                updates: locate_updates(difference.updates, user.new, stored),
+            };
         }
         let profiles = [self.comparison.old, self.comparison.new];
-        let [by_profile, _] =
-            compare_changed_shoot([user.old, user.new], profiles, forecasters, true);
-        (by_profile, Vec::new())
+        let outcome = compare_changed_shoot([user.old, user.new], profiles, forecasters, true);
+        ShootOutcome {
+            regressions: outcome.by_profile,
+            ..ShootOutcome::default()
+        }
     }
 }
 
-/// Returns the risks that the edit of a Shoot causes, alone or together with an edit of its profile.
-pub(crate) fn find_shoot_risks<'a>(
+/// Returns the risks that the edit of a Shoot causes, alone or together with an edit of its profile,
+/// and all its new updates.
+pub(crate) fn forecast_edited_shoot<'a>(
     items: [&'a DecodedObject<'a>; 2],
     [old, new]: [&ProfileRevision<'a>; 2],
     forecasters: [&Forecaster<'_, 'a>; 2],
-) -> Vec<ShootRisk<'a>> {
+) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
     if items
         .iter()
         .any(|item| first_unreadable_field(item).is_some())
     {
-        return Vec::new();
+        return Default::default();
     }
     let keeps_profile =
         items[0].key() == items[1].key() && old.usable.identity() == new.usable.identity();
-    let [_, by_shoot] = compare_changed_shoot(items, [old, new], forecasters, keeps_profile);
-    let mut risks = collect_risks(&by_shoot, new);
+    let outcome = compare_changed_shoot(items, [old, new], forecasters, keeps_profile);
+    let mut risks = collect_risks(&outcome.by_shoot, new);
     for risk in &mut risks {
         risk.place = None;
     }
-    risks
+    (risks, outcome.updates)
 }
 
-/// Splits the regressions into those that the new profile also causes for the old Shoot, and the rest.
 fn compare_changed_shoot<'a>(
     items: [&'a DecodedObject<'a>; 2],
     profiles: [&ProfileRevision<'a>; 2],
     forecasters: [&Forecaster<'_, 'a>; 2],
     keeps_profile: bool,
-) -> [Vec<PoolRegression<'a>>; 2] {
+) -> EditedShootOutcome<'a> {
     let [Some(previous), Some(written)] = items.map(DecodedObject::shoot) else {
-        return [Vec::new(), Vec::new()];
+        return EditedShootOutcome::default();
     };
     let [old_profile, profile] =
         profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
@@ -134,20 +156,24 @@ fn compare_changed_shoot<'a>(
         item: items[side],
         shoot: &shoots[side],
     });
-    let compare = |subject: ForecastSubject<'_, 'a>| {
-        let regressions = find_regressions(forecasters, [old, subject], None);
-        locate_regressions(regressions, new.item, subject.shoot, true)
+    let difference = compare_forecasts(forecasters, [old, new], None);
+    let all = locate_regressions(difference.regressions, new.item, new.shoot, true);
+    let unchanged = if all.is_empty() || !keeps_profile {
+        Vec::new()
+    } else {
+        let regressions = compare_forecasts(forecasters, [old, old], None).regressions;
+        locate_regressions(regressions, new.item, old.shoot, true)
     };
-    let all = compare(new);
-    if all.is_empty() || !keeps_profile {
-        return [Vec::new(), all];
-    }
-    let unchanged = compare(old);
     let key =
         |located: &PoolRegression<'a>| (located.regression.harm.kind(), located.affected.pool);
-    let (by_profile, by_shoot) = (all.into_iter())
+    let (by_profile, by_shoot) = all
+        .into_iter()
         .partition(|located| unchanged.iter().any(|known| key(known) == key(located)));
-    [by_profile, by_shoot]
+    EditedShootOutcome {
+        by_profile,
+        by_shoot,
+        updates: locate_updates(difference.updates, new.item, new.shoot),
+    }
 }
 
 fn locate_regressions<'a>(

@@ -17,6 +17,7 @@ mod released;
 mod revision;
 mod risk;
 mod risk_messages;
+mod schedule;
 mod shoots;
 mod unknown_users;
 mod updates;
@@ -31,11 +32,12 @@ use crate::analysis::forecast::ProfileEdits;
 pub use change::Risk;
 pub(crate) use change::{Change, ChangeValue, Lifecycle};
 pub(crate) use entries::format_lifecycle;
-pub(crate) use forecasts::find_shoot_risks;
+pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use merging::ChangeMerger;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
+pub(crate) use schedule::ShootUpdate;
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
@@ -344,6 +346,14 @@ impl<'a> ImpactDetail<'a> {
     }
 }
 
+/// What the edit of one object does.
+#[derive(Debug, Default)]
+pub(crate) struct ObjectImpact<'a> {
+    pub changes: Vec<Change<'a>>,
+    pub risks: Vec<ShootRisk<'a>>,
+    pub updates: Vec<ShootUpdate<'a>>,
+}
+
 /// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
 pub(crate) fn profile_changes<'a>(
     old: &ProfileRevision<'a>,
@@ -351,7 +361,7 @@ pub(crate) fn profile_changes<'a>(
     edits: &ProfileEdits<'a>,
     users: &[ReferencingShoot<'a>],
     now: Time,
-) -> (Vec<Change<'a>>, Vec<ShootRisk<'a>>) {
+) -> ObjectImpact<'a> {
     let mut changes = Vec::new();
     let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison {
@@ -368,11 +378,15 @@ pub(crate) fn profile_changes<'a>(
         artifacts::compare_artifacts(comparison, &machines, &mut changes);
     }
     upgrade_paths::compare_upgrade_paths(comparison, &mut changes);
-    let risks = pools::compare_pools(comparison, users, &mut changes);
+    let (risks, updates) = pools::compare_pools(comparison, users, &mut changes);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);
-    (changes, risks)
+    ObjectImpact {
+        changes,
+        risks,
+        updates,
+    }
 }
 
 // Names from earlier releases.

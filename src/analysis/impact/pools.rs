@@ -11,9 +11,12 @@ use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::profile_entries::version_entry;
 use crate::analysis::impact::properties::ZONE_PINNING;
 use crate::analysis::impact::risk::PoolRegression;
+use crate::analysis::impact::unknown_users::add_forced_targets;
 use crate::analysis::impact::updates::{PoolUpdate, add_update_changes};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
-use crate::analysis::impact::{Change, ImpactEntryKind, ImpactKind, ProfileRevision, ShootRisk};
+use crate::analysis::impact::{
+    Change, ImpactEntryKind, ImpactKind, ProfileRevision, ShootRisk, ShootUpdate,
+};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::analysis::uses::in_use::has_full_versions;
@@ -161,17 +164,19 @@ impl<'a> PoolIndex<'a> {
     }
 }
 
-/// Adds the affected pools and their changes to `changes`, and returns their risks.
+/// Adds the affected pools and their changes to `changes`, and returns their risks and new updates.
 pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
     changes: &mut Vec<Change<'a>>,
-) -> Vec<ShootRisk<'a>> {
+) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
     if users.is_empty() {
-        return Vec::new();
+        add_forced_targets(comparison, changes);
+        return Default::default();
     }
     let forecasts = ProfileForecasts::new(comparison);
     let (mut index, mut regressions, mut updates) = (PoolIndex::default(), Vec::new(), Vec::new());
+    let mut scheduled = Vec::new();
     let mut users: Vec<_> = users
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
@@ -186,10 +191,11 @@ pub(super) fn compare_pools<'a>(
         index.add_shoot(&stored, changed.as_ref(), whole);
         let cluster = Cluster::new(&stored);
         if !loses_assumed_version(comparison, user, &cluster) {
-            let (worse, different) = forecasts.compare(user, &stored);
-            regressions.extend(worse);
+            let outcome = forecasts.compare(user, &stored);
+            regressions.extend(outcome.regressions);
+            scheduled.extend(outcome.updates);
             let locate = |change| PoolUpdate::new(change, &cluster, whole);
-            updates.extend(different.into_iter().map(locate));
+            updates.extend(outcome.next_window.into_iter().map(locate));
         }
     }
     for change in changes.iter_mut() {
@@ -201,7 +207,7 @@ pub(super) fn compare_pools<'a>(
     updates.extend(regressions.iter().filter_map(PoolUpdate::from_later_window));
     add_update_changes(comparison, &updates, &mut merger);
     changes.extend(merger.finish());
-    collect_risks(&regressions, comparison.new)
+    (collect_risks(&regressions, comparison.new), scheduled)
 }
 
 /// Defaults the old revision of a Shoot and, if it changes, the new one.

@@ -46,7 +46,7 @@ pub fn compare_profiles<'a>(
     now: Time,
 ) -> Vec<Impact<'a>> {
     let edits = ProfileEditsCache::default().compare(old.usable, new.usable);
-    to_impacts(&profile_changes(old, new, &edits, users, now).0)
+    to_impacts(&profile_changes(old, new, &edits, users, now).changes)
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that

@@ -1,11 +1,90 @@
 //! Warns about the changes to a profile whose Shoots are not in the input, and so have no forecast.
 
-use super::{Change, ImpactDetail, ImpactEntryKind, Risk, ShootRisk};
+use super::causes::ProfileComparison;
+use super::revision::select_flavor;
+use super::{Change, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision, Risk, ShootRisk};
+use crate::analysis::forecast::Component;
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::format_version;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
+use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+
+/// Finds the targets of the versions that expire earlier, for a Shoot without special requirements.
+pub(super) fn add_forced_targets<'a>(
+    ProfileComparison { new, now, .. }: ProfileComparison<'_, 'a>,
+    changes: &mut [Change<'a>],
+) {
+    let forecaster = new.forecaster(now);
+    for change in changes {
+        let (ImpactKind::Classification, Some(entry), Some(date)) =
+            (change.kind(), &change.entry, change.earlier_expiration())
+        else {
+            continue;
+        };
+        let date = (date > Time::MIN).then_some(date);
+        for (cluster, component) in list_typical_users(new, entry.of, &entry.name) {
+            let target = forecaster.find_forced_target(cluster, component, date);
+            let target = target.filter(|target| !change.forced_targets.contains(target));
+            change.forced_targets.extend(target);
+        }
+    }
+}
+
+/// Returns a cluster that runs a version for each class of compatible machine types. `image` is
+/// empty for Kubernetes.
+fn list_typical_users<'a>(
+    profile: &ProfileRevision<'a>,
+    image: &str,
+    version: &str,
+) -> Vec<(Cluster<'a>, Component)> {
+    let build_cluster = |kubernetes, pools| Cluster {
+        kubernetes,
+        auto_update: AutoUpdate {
+            kubernetes: false,
+            images: false,
+        },
+        pools,
+    };
+    if image.is_empty() {
+        let listed = profile.kubernetes.keys().filter(|name| **name == version);
+        return listed
+            .map(|name| (build_cluster(*name, Vec::new()), Component::ControlPlane))
+            .collect();
+    }
+    let listed = profile
+        .versions
+        .iter()
+        .find(|(key, _)| **key == (image, version));
+    let (Some((&(name, version), &index)), Some(kubernetes)) =
+        (listed, profile.kubernetes.keys().next_back())
+    else {
+        return Vec::new();
+    };
+    let (mut classes, mut users) = (Vec::new(), Vec::new());
+    for (position, machine) in profile.matcher.machines().iter().enumerate() {
+        let class = (machine.class, machine.architecture);
+        if classes.contains(&class) || !select_flavor(profile, position, index).0 {
+            continue;
+        }
+        classes.push(class);
+        let pool = MaintainedPool {
+            name: "",
+            machine_type: *machine.machine_type.name,
+            architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+            image: Some(PoolImage { name, version }),
+            cri: "containerd",
+            container_runtimes: Vec::new(),
+            in_place: false,
+            kubernetes: None,
+            demand: Default::default(),
+        };
+        users.push((build_cluster(*kubernetes, vec![pool]), Component::Image(0)));
+    }
+    users
+}
 
 /// Returns the harm that a change would do to any Shoot that uses its entry.
 pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'a>> {
@@ -22,7 +101,14 @@ pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'
                 None => " in the next maintenance window",
                 Some(_) => "",
             };
-            (risk, format!("forced upgrade of {}{time}", version()))
+            let target = match change.forced_targets.as_slice() {
+                [] => String::new(),
+                targets => format!(" to {}", targets.join(" or ")),
+            };
+            (
+                risk,
+                format!("forced upgrade of {}{target}{time}", version()),
+            )
         }
         ImpactDetail::Stuck(_) => (
             Risk::after(RiskKind::NoUpgradePath, change.upgrade_path_lost_at()?),

@@ -5,11 +5,15 @@
 
 mod causes;
 mod coverage;
+mod edit_keys;
+mod failures;
 mod nodes;
 mod policy;
+mod removals;
 mod risk_index;
 mod risks;
 mod summary;
+mod timeline;
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -20,7 +24,7 @@ use crate::analysis::impact::{Change, ImpactKind};
 use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{Place, Sources};
+use crate::base::source::Sources;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
     ChangeState, ComparedObject, Comparison, FieldEdit, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
@@ -29,10 +33,13 @@ use crate::ops::diff::{
 
 pub(crate) use causes::{CauseId, RiskEffect};
 pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
+pub(crate) use edit_keys::{EditKey, is_general_default};
+pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
+pub(crate) use timeline::{EventKind, EventTime, ShootId, Timeline, TimelineEvent};
 
 /// What a finding means for the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -90,8 +97,8 @@ pub(crate) struct Assessment<'a> {
     pub risks: risk_index::RiskIndex<'a>,
     pub policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
-    /// The removals that the API server rejects, by the old location of their entry.
-    rejected_removals: HashMap<Place, &'a Change<'a>>,
+    /// The removals that the API server rejects.
+    rejected_removals: HashMap<removals::RemovalId, &'a Change<'a>>,
 }
 
 /// One thing to report.
@@ -151,7 +158,7 @@ impl<'a> Assessment<'a> {
             assessment.add_findings(category, [note.clone()]);
         }
         assessment.add_objects();
-        assessment.add_risks_and_changes();
+        assessment.add_risks_and_changes(sources);
         assessment.summary.coverage = Some(Coverage::from_items(&assessment.items, sources));
         assessment
     }
@@ -168,9 +175,8 @@ impl<'a> Assessment<'a> {
 
     /// Returns the removal of an entry in use that an error rejects.
     pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
-        self.rejected_removals
-            .get(&error.related.first()?.place)
-            .copied()
+        let removal = removals::RemovalId::of_error(error)?;
+        self.rejected_removals.get(&removal).copied()
     }
 
     /// Whether an unknown is due to the half of the landscape that `check.allow-missing` names.
@@ -252,15 +258,19 @@ impl<'a> Assessment<'a> {
         }
     }
 
-    fn add_risks_and_changes(&mut self) {
+    fn add_risks_and_changes(&mut self, sources: &Sources) {
         let risks::AssessedChanges {
             index,
             risks,
             mut changes,
             mut denied,
             rejected_removals,
-        } = risks::RiskAssessor::new(self.comparison, self.policy, self.exit).assess();
+            updates,
+        } = risks::RiskAssessor::new(self.comparison, sources, self.policy, self.exit).assess();
         self.risks = index;
+        let (timeline, landscape) = (&mut self.summary.timeline, self.policy.landscape);
+        timeline.add_updates(landscape, &updates);
+        timeline.add_node_plan(landscape, &self.comparison.nodes);
         self.rejected_removals.extend(rejected_removals);
         let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_severity(risks) {
@@ -274,7 +284,14 @@ impl<'a> Assessment<'a> {
         self.summary.shoots_at_risk = at_risk.len();
         self.denied = denied.into_iter().map(DeniedKind::code).collect();
         changes.stable_sort_by_key(|(_, object, change)| {
-            (is_consequence(*object, change), change.kind())
+            // An addition is listed after the removals, and before what else its release changes.
+            let kind = change.kind();
+            let rank = if kind == ImpactKind::Added {
+                ImpactKind::Flavor
+            } else {
+                kind
+            };
+            (is_consequence(*object, change), rank)
         });
         for (category, object, change) in changes {
             self.add(category, ItemContent::Change(object, change));

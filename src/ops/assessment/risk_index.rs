@@ -82,7 +82,7 @@ impl<'a> RiskIndex<'a> {
             }
             _ => false,
         };
-        let is_update = change.kind() == ImpactKind::Maintenance && change.after.is_some();
+        let is_update = change.kind() == ImpactKind::Maintenance;
         !(is_update && self.of_shoot(object, pool).any(is_prevented))
             && self.find_for_pool(object, change, pool).next().is_none()
     }

@@ -3,17 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::causes::{CauseFinder, CauseId, RiskEffect};
+use super::removals::{RejectedRemovals, RemovalId};
 use super::risk_index::RiskIndex;
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::impact::{
-    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
+    AffectedPool, Change, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
 };
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
-use crate::ops::diff::{ComparedObject, Comparison, OpenQuestion, OpenReason};
+use crate::base::source::{FileId, Place, Sources};
+use crate::ops::diff::{ComparedObject, Comparison, OpenQuestion};
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
@@ -30,6 +31,13 @@ pub(crate) struct AssessedRisk<'a> {
     pub pools: Vec<AffectedPool<'a>>,
 }
 
+impl AssessedRisk<'_> {
+    /// Whether it is a forced upgrade with enough notice, which the timeline states.
+    pub(crate) fn is_scheduled(&self) -> bool {
+        self.decision == RiskDecision::HasNotice && !self.pools.is_empty()
+    }
+}
+
 /// The risks and the other changes of a comparison.
 #[derive(Default)]
 pub(super) struct AssessedChanges<'a> {
@@ -38,7 +46,9 @@ pub(super) struct AssessedChanges<'a> {
     /// The changes that no risk or error states.
     pub changes: Vec<(Category, ComparedObject<'a>, &'a Change<'a>)>,
     pub denied: BTreeSet<DeniedKind>,
-    pub rejected_removals: Vec<(Place, &'a Change<'a>)>,
+    pub rejected_removals: Vec<(RemovalId, &'a Change<'a>)>,
+    /// The maintenance updates that the change schedules, unless it is rejected.
+    pub updates: Vec<&'a ShootUpdate<'a>>,
 }
 
 /// A risk before the policy decides on it.
@@ -54,8 +64,7 @@ pub(super) struct RiskAssessor<'a> {
     objects: Vec<ComparedObject<'a>>,
     policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
-    /// The old locations of the entries whose removal the API server rejects, or may reject.
-    rejected_removals: HashSet<Place>,
+    rejected_removals: RejectedRemovals,
     /// By file and name. A rendered Shoot has no file here if its finding points to a source file.
     rejected_shoots: HashSet<(Option<FileId>, String)>,
 }
@@ -63,24 +72,18 @@ pub(super) struct RiskAssessor<'a> {
 impl<'a> RiskAssessor<'a> {
     pub(crate) fn new(
         comparison: &'a Comparison<'a>,
+        sources: &Sources,
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
     ) -> Self {
         let rejections = || comparison.diff.refused.iter();
-        // The Shoots either run such a version, so its removal is rejected, or are not affected.
-        let doubtful = (comparison.diff.open.iter())
-            .filter(|open| matches!(open.why, OpenReason::UnnamedVersions { .. }))
-            .flat_map(|open| open.places.iter().copied());
         let objects = comparison.diff.objects.iter();
         let files: HashSet<FileId> = objects.map(|object| object.item.file).collect();
         Self {
             objects: comparison.objects().collect(),
             policy,
             exit,
-            rejected_removals: rejections()
-                .filter_map(|finding| Some(finding.related.first()?.place))
-                .chain(doubtful)
-                .collect(),
+            rejected_removals: RejectedRemovals::new(&comparison.diff, sources),
             rejected_shoots: rejections()
                 .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
                 .map(|finding| {
@@ -151,12 +154,20 @@ impl<'a> RiskAssessor<'a> {
     ) {
         let object = self.objects[position];
         let (kept, is_rejected) = (self.kept_versions(object), self.is_rejected_shoot(object));
+        let is_kept = |(image, version): (&str, &str)| {
+            kept.iter()
+                .any(|entry| entry.of == image && entry.name == version)
+        };
+        let updates = object.details.updates.iter();
+        assessed
+            .updates
+            .extend(updates.filter(|located| !is_rejected && !is_kept(located.update.from)));
         for change in &object.details.changes {
             let denied = self.exit.denies_change(change);
             assessed.denied.extend(denied);
             // An error describes the changes that are rejected.
             if is_among(change, &kept) {
-                let removal = change.old.filter(|_| is_removal(change));
+                let removal = self.rejected_removals.find(object, change);
                 assessed.rejected_removals.extend(removal.zip(Some(change)));
                 continue;
             }
@@ -196,13 +207,8 @@ impl<'a> RiskAssessor<'a> {
 
     /// Returns the versions that stay in the profile, because their removal is rejected.
     fn kept_versions(&self, object: ComparedObject<'a>) -> Vec<&'a ImpactEntry<'a>> {
-        let is_rejected = |change: &&Change<'_>| {
-            matches!(
-                change.list(),
-                Some(ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
-            ) && is_removal(change)
-                && (change.old).is_some_and(|place| self.rejected_removals.contains(&place))
-        };
+        let is_rejected =
+            |change: &&Change<'_>| self.rejected_removals.find(object, change).is_some();
         let changes = object.details.changes.iter().filter(is_rejected);
         changes.filter_map(|change| change.entry.as_ref()).collect()
     }
@@ -309,7 +315,9 @@ fn list_shoots(pools: &[AffectedPool<'_>]) -> impl Iterator<Item = Option<Place>
 /// An edit of a profile that is named as the cause of a risk needs no entry of its own.
 fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
     let causes = assessed.risks.iter().filter_map(|risk| {
-        let edit = risk.edit.filter(|edit| edit.entry.is_some())?;
+        let edit = risk
+            .edit
+            .filter(|edit| edit.entry.is_some() && !risk.is_scheduled())?;
         Some((risk.object.item.name_at(), edit.kind(), &edit.entry))
     });
     let causes: BTreeSet<_> = causes.collect();
@@ -318,10 +326,6 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
             || object.is_shoot()
             || !causes.contains(&(object.item.name_at(), change.kind(), &change.entry))
     });
-}
-
-fn is_removal(change: &Change<'_>) -> bool {
-    change.kind() == ImpactKind::Removed || change.is_removed()
 }
 
 fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, RecordedGap, RiskDecision,
+    Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -69,6 +70,7 @@ pub(crate) struct Summary {
     /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
     pub lacks_shoots: bool,
     pub nodes: NodeTotals,
+    pub timeline: Timeline,
     /// The number of objects that were linted.
     pub linted_objects: usize,
     /// The number of findings that only `lint` lists.
@@ -169,6 +171,7 @@ impl Summary {
         self.removed_shoots += other.removed_shoots;
         self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
         self.nodes.merge(other.nodes);
+        self.timeline.merge(&other.timeline);
         self.linted_objects += other.linted_objects;
         self.unlisted_findings += other.unlisted_findings;
     }
@@ -203,6 +206,7 @@ impl Summary {
         caveats.into_iter().any(|category| self.count(category) > 0)
             || self.removed_shoots > 0
             || self.nodes.is_disruptive()
+            || self.timeline.is_disturbing()
             || self.side_effect.is_some()
     }
 

@@ -40,17 +40,15 @@ pub(super) fn merge_into_parents<'m, 'p>(
                 entries.is_involved_in(change)
             });
             let risks = std::mem::take(&mut details.risks);
+            let updates = std::mem::take(&mut details.updates);
             objects[parent].1.risks.extend(risks);
+            objects[parent].1.updates.extend(updates);
         }
         let details = &mut objects[parent].1;
         details.changes = merger.finish();
         details.risks = merge_risks(std::mem::take(&mut details.risks));
     }
-    objects.retain(|(object, details)| {
-        object.state != ChangeState::Same
-            || !details.changes.is_empty()
-            || !details.risks.is_empty()
-    });
+    objects.retain(|(object, details)| object.state != ChangeState::Same || details.has_impact());
     let key =
         |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
     objects.stable_sort_by(|(a, _), (b, _)| {

@@ -363,8 +363,7 @@ fn compare_object<'m>(
             ProfileRevision::new(before, matcher_before, now),
             ProfileRevision::new(after, matcher_after, now),
         );
-        (details.changes, details.risks) =
-            impact::profile_changes(&old, &new, &job.edits, &job.users, now);
+        details = impact::profile_changes(&old, &new, &job.edits, &job.users, now).into();
         details.orphan_risks = find_orphan_risks(job, [&old, &new], now);
         add_field_edits(&mut details, [before.item, after.item], Some(after));
     }
@@ -372,8 +371,9 @@ fn compare_object<'m>(
         && after.object.kind == ObjectKind::Shoot
     {
         if let Some(shoots) = shoots {
-            (details.changes, details.risks) =
-                shoots.compare(job.stored_shoot.unwrap_or([before, after]));
+            details = shoots
+                .compare(job.stored_shoot.unwrap_or([before, after]))
+                .into();
         }
         add_field_edits(&mut details, [before, after], None);
     }
@@ -394,7 +394,7 @@ fn compare_object<'m>(
         lacks_flavors: job.lacks_flavors,
         impacts: Vec::new(),
     };
-    let is_affected = !details.changes.is_empty() || !details.risks.is_empty();
+    let is_affected = details.has_impact();
     (job.pair.state != ChangeState::Same || is_affected).then_some((object, details))
 }
 
@@ -407,7 +407,7 @@ fn find_orphan_risks<'m>(
     if job.orphans.is_empty() {
         return None;
     }
-    let (_, risks) = impact::profile_changes(old, new, &job.edits, &job.orphans, now);
+    let risks = impact::profile_changes(old, new, &job.edits, &job.orphans, now).risks;
     let pools = risks.iter().flat_map(|risk| &risk.pools);
     let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
     let shoots: Vec<_> = (job.orphans.iter().map(|shoot| shoot.new))

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::forecast::Forecaster;
-use crate::analysis::impact::{self, Change, ProfileRevision, ShootRevision, ShootRisk};
+use crate::analysis::impact::{self, ObjectImpact, ProfileRevision, ShootRevision};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::model::time::Time;
@@ -50,10 +50,7 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         Self { sides, forecasters }
     }
 
-    pub(crate) fn compare(
-        &self,
-        items: [&'m DecodedObject<'m>; 2],
-    ) -> (Vec<Change<'m>>, Vec<ShootRisk<'m>>) {
+    pub(crate) fn compare(&self, items: [&'m DecodedObject<'m>; 2]) -> ObjectImpact<'m> {
         let indexes = [0, 1].map(|side| Some(self.sides[side].index.of(items[side])?.0));
         let [old, new] = [0, 1].map(|side| ShootRevision {
             item: items[side],
@@ -61,12 +58,16 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         });
         let [before, after] = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
         let forecasters = before.zip(after).map(<[_; 2]>::from);
-        let risks = match (old.profile, new.profile, forecasters) {
+        let (risks, updates) = match (old.profile, new.profile, forecasters) {
             (Some(old), Some(new), Some(forecasters)) => {
-                impact::find_shoot_risks(items, [old, new], forecasters)
+                impact::forecast_edited_shoot(items, [old, new], forecasters)
             }
-            _ => Vec::new(),
+            _ => Default::default(),
         };
-        (impact::shoot_changes(old, new, forecasters), risks)
+        ObjectImpact {
+            changes: impact::shoot_changes(old, new, forecasters),
+            risks,
+            updates,
+        }
     }
 }

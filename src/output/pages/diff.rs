@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use serde::Serialize;
 
 use crate::analysis::impact::ImpactKind;
-use crate::analysis::messages::{quoted, quoted_list};
+use crate::analysis::messages::{pluralize, quoted, quoted_list};
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_name};
 use crate::ops::assessment::Category;
@@ -12,7 +12,8 @@ use crate::ops::maintain::VersionCalendar;
 use crate::output::html::render_message;
 use crate::output::pages::{PageSection, calendar, render_page};
 use crate::output::views::diff::{
-    CellChange, ChangeMatrix, ChangeReport, EntryMarker, ReportEntry, ReportStatus,
+    CellChange, ChangeMatrix, ChangeReport, EntryMarker, LandscapeResult, ReportEntry,
+    ReportStatus, TimelineTable,
 };
 use crate::output::views::maintain::render_calendar_changes;
 
@@ -80,6 +81,14 @@ pub(crate) fn render_diff_page(
         let body = verdict_banner(report);
         sections.push(PageSection::new("verdict", "Verdict", body));
     }
+    if !report.landscapes.is_empty() {
+        let body = landscape_table(&report.landscapes);
+        sections.push(PageSection::new("landscapes", "Landscapes", body));
+    }
+    if !report.timeline.rows.is_empty() {
+        let body = timeline_table(&report.timeline);
+        sections.push(PageSection::new("timeline", "Timeline", body));
+    }
     for (section, entries) in report.sections() {
         sections.push(report_section(section, &entries));
     }
@@ -89,6 +98,10 @@ pub(crate) fn render_diff_page(
         sections.push(PageSection::new("combinations", heading, body));
     }
     sections.extend(calendar_sections(calendars, quiet));
+    if !quiet && report.closing_lines().next().is_some() {
+        let body = html! { @for line in report.closing_lines() { p { (render_message(line)) } } };
+        sections.push(PageSection::new("totals", "Totals", body).unlisted());
+    }
     render_page(&report.title, &compared.subtitle(), None, &sections, data)
 }
 
@@ -136,16 +149,76 @@ fn calendar_sections(
     sections
 }
 
-fn verdict_banner(report: &ChangeReport) -> Markup {
-    let class = match report.status {
+fn status_class(status: ReportStatus) -> &'static str {
+    match status {
         ReportStatus::Passed => "yes",
         ReportStatus::Risky | ReportStatus::Unknown => "mixed",
         ReportStatus::Incomplete | ReportStatus::Failed => "wrong",
-    };
+    }
+}
+
+fn verdict_banner(report: &ChangeReport) -> Markup {
     html! {
-        p.verdict.(class) { b { (report.status.symbol()) } " " (render_message(&report.headline)) }
-        @for line in report.closing_lines().chain([&report.hint]) {
-            @if !line.is_empty() { p { (render_message(line)) } }
+        p.verdict.(status_class(report.status)) {
+            b { (report.status.symbol()) } " " (render_message(&report.headline))
+        }
+        @if !report.hint.is_empty() { p { (render_message(&report.hint)) } }
+    }
+}
+
+fn landscape_table(landscapes: &[LandscapeResult]) -> Markup {
+    html! {
+        div.scroll tabindex="0" role="group" aria-label="Result by landscape" {
+            table.plan {
+                thead { tr { th scope="col" { "Landscape" } th scope="col" { "Result" } } }
+                tbody {
+                    @for landscape in landscapes {
+                        tr {
+                            th scope="row" { (escape_line(&landscape.name)) }
+                            td {
+                                b.kind.(status_class(landscape.status)) { (landscape.status.symbol()) }
+                                " " (render_message(&landscape.headline))
+                                br;
+                                small { (render_message(&landscape.totals)) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn timeline_table(timeline: &TimelineTable) -> Markup {
+    html! {
+        div.scroll tabindex="0" role="group" aria-label="Events by time" {
+            table.plan {
+                @if timeline.shoot_columns.len() > 1 { caption { "The numbers are Shoots." } }
+                thead { tr { @for heading in timeline.header() { th scope="col" { (escape_line(heading)) } } } }
+                tbody {
+                    @for row in &timeline.rows {
+                        tr {
+                            th scope="row" { (row.when) }
+                            td {
+                                @for line in &row.lines { div { (escape_line(line)) } }
+                                @if row.names.len() > 1 {
+                                    (collapsed_list(&format!("{} Shoots", row.names.len()), &row.names))
+                                }
+                            }
+                            @for shoots in &row.shoots { td.number { (escape_line(shoots)) } }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn collapsed_list(summary: &str, lines: &[String]) -> Markup {
+    html! {
+        details.impact-detail {
+            summary { (summary) }
+            div.affected { @for line in lines { div { (escape_line(line)) } } }
         }
     }
 }
@@ -198,12 +271,13 @@ fn entry_body(entry: &ReportEntry) -> Markup {
     html! {
         b.kind { (entry.marker.symbol()) } " " (render_message(&entry.text))
         @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
-        @for detail in &entry.details { div.impact-detail { (render_message(detail)) } }
-        @if !entry.affected.is_empty() {
-            details.impact-detail {
-                summary { "All " (entry.affected.len()) " affected Shoots" }
-                div.affected { @for name in &entry.affected { div { (escape_line(name)) } } }
-            }
+        @for detail in &entry.details { div.impact-detail { (render_message(&detail.line())) } }
+        @if entry.abbreviates_shoots() {
+            @let shoots: Vec<_> = entry.affected.iter().map(|shoot| shoot.describe(true)).collect();
+            (collapsed_list(&format!("All {} affected Shoots", shoots.len()), &shoots))
+        }
+        @if !entry.other_locations.is_empty() {
+            (collapsed_list(&pluralize(entry.other_locations.len(), "other location"), &entry.other_locations))
         }
     }
 }

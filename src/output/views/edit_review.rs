@@ -7,9 +7,9 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, Category, ItemContent};
+use crate::ops::assessment::{Assessment, Category, Failures, ItemContent};
 use crate::output::Document;
-use crate::output::views::check::{describe_failure, describe_pass};
+use crate::output::views::check::CheckOutcome;
 use crate::output::views::diff::{ChangeReport, ReportExtent};
 
 /// Introduces [`EditReview::accept_entries`].
@@ -42,21 +42,24 @@ impl EditReview {
     ) -> Self {
         let summary = &assessment.summary;
         let fails = summary.exit_code() != 0;
+        let report = ChangeReport::from_assessment(assessment, sources, false);
+        let outcome = CheckOutcome {
+            summary,
+            failures: &Failures::new(assessment),
+            entries: &report.entries,
+        };
+        let passed = match is_partial {
+            true => "For this edit of the named files, `cpcap check` would pass",
+            false => "For this edit, `cpcap check` would pass",
+        };
         Self {
             fails,
-            headline: match fails {
-                true => describe_failure("`cpcap check` would fail", summary),
-                false if is_partial => describe_pass(
-                    "For this edit of the named files, `cpcap check` would pass",
-                    summary,
-                ),
-                false => describe_pass("For this edit, `cpcap check` would pass", summary),
-            },
+            headline: outcome.describe(passed, "`cpcap check` would fail"),
             accept_entries: match summary.count(Category::Error) {
                 0 => propose_accept_entries(assessment, reason),
                 _ => Vec::new(),
             },
-            report: ChangeReport::from_assessment(assessment, sources, false),
+            report,
         }
     }
 
@@ -72,13 +75,15 @@ impl EditReview {
         }
     }
 
-    /// Whether the check fails or reports a risk.
+    /// Whether the check fails, reports a risk, or has a timeline.
     pub(crate) fn is_notable(&self) -> bool {
         let mut entries = self.report.entries.iter();
-        self.fails || entries.any(|entry| is_problem(entry.section))
+        self.fails
+            || !self.report.timeline.rows.is_empty()
+            || entries.any(|entry| is_problem(entry.section))
     }
 
-    /// Renders the errors, risks and unknowns, and with `lists_changes` the other effects too.
+    /// Renders the timeline, errors, risks and unknowns, and with `lists_changes` the other effects too.
     pub(crate) fn details(&self, lists_changes: bool) -> Document {
         let mut report = self.report.clone();
         report.entries.retain(|entry| {
@@ -102,7 +107,7 @@ impl EditReview {
 fn is_problem(section: Category) -> bool {
     matches!(
         section,
-        Category::Error | Category::Risk | Category::Unknown | Category::Accepted
+        Category::Error | Category::Risk | Category::Unknown | Category::Gap | Category::Accepted
     )
 }
 

@@ -17,7 +17,7 @@ const POLICIES: [&str; 4] = [
     "{create-only: [shoots/s0.json]}",
     "{accept: [{risk: noUpgradePath, reason: Known}, {risk: unavailable, shoots: [garden-a/s1], reason: Known}]}",
 ];
-const RISK_SECTIONS: [&str; 2] = ["Risks to running Shoots", "Accepted risks"];
+const RISK_SECTIONS: [&str; 3] = ["Timeline", "Risks to running Shoots", "Accepted risks"];
 
 /// The stored form of a Shoot, which may differ from its manifest in state and versions.
 fn generate_stored(rng: &mut Rng, manifest: &Value) -> Value {

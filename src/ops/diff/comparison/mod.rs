@@ -4,7 +4,7 @@ mod locations;
 
 use std::ops::Deref;
 
-use crate::analysis::impact::{Change, ShootRisk};
+use crate::analysis::impact::{Change, ObjectImpact, ShootRisk, ShootUpdate};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -29,6 +29,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub changes: Vec<Change<'a>>,
     /// The harm that the change of this object does to Shoots.
     pub risks: Vec<ShootRisk<'a>>,
+    /// The maintenance updates that the change of this object schedules.
+    pub updates: Vec<ShootUpdate<'a>>,
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
     /// the question that it raises unless the policy accepts it.
     pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
@@ -40,6 +42,23 @@ pub(crate) struct ObjectDetails<'a> {
     pub affects_nodes: bool,
     /// The source line of the object's name, if that is in rendered text.
     pub origin: Option<Place>,
+}
+
+impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
+    fn from(impact: ObjectImpact<'a>) -> Self {
+        Self {
+            changes: impact.changes,
+            risks: impact.risks,
+            updates: impact.updates,
+            ..Self::default()
+        }
+    }
+}
+
+impl ObjectDetails<'_> {
+    pub(super) fn has_impact(&self) -> bool {
+        !(self.changes.is_empty() && self.risks.is_empty() && self.updates.is_empty())
+    }
 }
 
 /// A changed object with its details.

@@ -7,7 +7,7 @@ use super::CheckReport;
 use crate::base::source::Sources;
 use crate::ops::assessment::Verdict;
 use crate::ops::changed_files::ChangedFile;
-use crate::output::views::diff::{CoverageJson, DiffReport, FindingJson};
+use crate::output::views::diff::{CoverageJson, DiffReport, EventJson, FindingJson, ReportStatus};
 
 const SCHEMA_VERSION: u32 = 1;
 
@@ -22,6 +22,12 @@ pub(crate) struct CheckJson<'a> {
     exit_code: u8,
     /// The overall result.
     verdict: CheckVerdict,
+    /// The sign in front of the first line of the report.
+    status: CheckStatus,
+    /// The first line of the report. Its wording may change.
+    headline: String,
+    /// What happens to running Shoots, ordered by time and then by the number of Shoots.
+    timeline: Vec<EventJson>,
     /// What the check saw of the change.
     coverage: CoverageJson,
     /// The revision that the work tree was compared with.
@@ -46,6 +52,18 @@ enum CheckVerdict {
     NotKnown,
 }
 
+/// Whether a reviewer has to look.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+enum CheckStatus {
+    /// `✓`: everything that changed was seen and understood, and no running Shoot is disturbed.
+    Clear,
+    /// `!`: the check passed, but something happens to running Shoots or was not checked.
+    Attention,
+    /// `✗`: the check failed.
+    Failed,
+}
+
 /// The result for one landscape.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct LandscapeJson {
@@ -60,6 +78,7 @@ pub(super) struct LandscapeJson {
 
 impl CheckReport {
     pub(crate) fn json(&self, sources: &Sources) -> CheckJson<'_> {
+        let report = self.change_report();
         CheckJson {
             schema_version: SCHEMA_VERSION,
             exit_code: self.summary.exit_code(),
@@ -68,6 +87,13 @@ impl CheckReport {
                 Verdict::Incomplete => CheckVerdict::NotKnown,
                 Verdict::Denied | Verdict::Rejected => CheckVerdict::Failed,
             },
+            status: match report.status {
+                ReportStatus::Passed => CheckStatus::Clear,
+                ReportStatus::Risky | ReportStatus::Unknown => CheckStatus::Attention,
+                ReportStatus::Incomplete | ReportStatus::Failed => CheckStatus::Failed,
+            },
+            headline: report.headline,
+            timeline: EventJson::list(&self.summary.timeline),
             coverage: CoverageJson::new(&self.summary),
             base: &self.base,
             findings: (self.findings.iter())

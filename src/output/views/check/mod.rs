@@ -1,21 +1,24 @@
 //! The report of `cpcap check`, which combines the assessments of all landscapes.
 
 mod files;
+mod headline;
 mod json;
 mod summary;
 
+use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
-use crate::ops::assessment::{Assessment, Category, Summary};
+use crate::ops::assessment::{Assessment, Category, Failures, Summary};
 use crate::ops::changed_files::ChangedFile;
 use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
-    self, ChangeMatrix, ChangeReport, DiffReport, ReportEntry, ReportFinding,
+    self, ChangeMatrix, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
 };
 
+pub(crate) use headline::CheckOutcome;
 pub(crate) use json::CheckJson;
-pub(crate) use summary::{describe_failure, describe_pass};
 
 /// Collects the results of all landscapes.
 #[derive(Default)]
@@ -30,8 +33,17 @@ pub(crate) struct CheckReport {
     findings: Vec<ReportFinding>,
     entries: Vec<ReportEntry>,
     matrices: Vec<ChangeMatrix>,
-    coverage: Vec<String>,
+    failures: Failures,
+    fleets: Vec<LandscapeFleet>,
+    results: Vec<LandscapeResult>,
     landscapes: Vec<json::LandscapeJson>,
+}
+
+/// The Shoots that were considered in one landscape.
+struct LandscapeFleet {
+    /// Empty if no landscapes are configured.
+    landscape: String,
+    counts: ShootCounts,
 }
 
 impl CheckReport {
@@ -50,19 +62,32 @@ impl CheckReport {
         assessment: &Assessment<'_>,
         sources: &Sources,
     ) -> serde_json::Result<()> {
-        let mut report = ChangeReport::from_assessment(assessment, sources, self.expand);
-        let name = assessment.policy.landscape;
+        let (summary, name) = (&assessment.summary, assessment.policy.landscape);
+        let entries = diff::list_entries(assessment, sources, self.expand);
+        let failures = Failures::new(assessment);
+        let counts = assessment.comparison.coverage.clone().unwrap_or_default();
         if let Some(name) = name {
-            for entry in &mut report.entries {
-                add_landscape_name(entry, name);
-            }
-            for line in &mut report.coverage {
-                line.insert_str(0, &format!("[{name}] "));
-            }
+            let outcome = CheckOutcome {
+                summary,
+                failures: &failures,
+                entries: &diff::merge_entries(entries.clone(), &[], self.expand),
+            };
+            let changed = pluralize(summary.changed_objects, "object");
+            self.results.push(LandscapeResult {
+                name: name.to_owned(),
+                status: outcome.status(),
+                headline: outcome.describe("Passed", "Failed"),
+                totals: format!("{changed} changed. Considered {counts}"),
+            });
         }
-        self.entries.extend(report.entries);
-        self.coverage.extend(report.coverage);
-        self.matrices.extend(report.matrices);
+        self.fleets.push(LandscapeFleet {
+            landscape: name.unwrap_or_default().to_owned(),
+            counts,
+        });
+        self.entries.extend(entries);
+        self.failures.merge(failures);
+        self.matrices
+            .extend(diff::list_matrices(assessment, sources));
         self.findings
             .extend(diff::list_findings(assessment, sources));
         self.summary.merge(&assessment.summary);
@@ -105,14 +130,5 @@ impl CheckReport {
     /// Returns the findings for the CI formats of `cpcap lint`.
     pub(crate) fn annotations(&self, format: FindingFormat, sources: &Sources) -> LintOutcome {
         diff::build_annotations(&self.findings, format, sources)
-    }
-}
-
-fn add_landscape_name(entry: &mut ReportEntry, name: &str) {
-    if !entry.is_about_file {
-        entry.object = format!("[{name}] {}", entry.object).trim_end().to_owned();
-    }
-    for similar in &mut entry.similar {
-        add_landscape_name(similar, name);
     }
 }

@@ -1,35 +1,91 @@
-//! The verdict and the totals of `cpcap check`.
+//! Assembles the report of `cpcap check`, with its hint and its totals.
 
-use super::CheckReport;
+use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::coverage::CoverageGap;
-use crate::ops::assessment::{Category, Summary, Verdict};
-use crate::output::views::diff::{ChangeReport, ReportStatus, describe_effects, describe_gaps};
+use crate::ops::assessment::{Category, Verdict};
+use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub(crate) fn change_report(&self) -> ChangeReport {
-        let summary = &self.summary;
-        let (status, headline) = match summary.verdict() {
-            Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => {
-                (ReportStatus::Failed, describe_failure("Failed", summary))
-            }
-            Verdict::Risky | Verdict::Unknown => {
-                (ReportStatus::Risky, describe_pass("Passed", summary))
-            }
-            Verdict::Passed(_) => (ReportStatus::Passed, describe_pass("Passed", summary)),
+        let names = self.landscape_names();
+        let mut entries = merge_entries(self.entries.clone(), &names, self.expand);
+        let outcome = CheckOutcome {
+            summary: &self.summary,
+            failures: &self.failures,
+            entries: &entries,
         };
-        ChangeReport {
+        let (status, headline) = (outcome.status(), outcome.describe("Passed", "Failed"));
+        let mut report = ChangeReport {
             command: "cpcap check",
             status,
             headline,
-            entries: self.entries.clone(),
-            coverage: self.coverage.clone(),
+            landscapes: self.results.clone(),
+            timeline: TimelineTable::new(&self.summary.timeline, &names),
+            coverage: self.describe_shoots(),
             summary: self.totals(),
             hint: self.hint().unwrap_or_default(),
-            title: format!("Changes since {}", self.base),
+            title: match names.as_slice() {
+                [] => format!("Changes since {}", self.base),
+                names => format!("Changes in {} since {}", join_with_and(names), self.base),
+            },
             matrices: self.matrices.clone(),
+            ..ChangeReport::default()
+        };
+        // The state of the repository is no concern of a change that touches no Gardener object.
+        if status == ReportStatus::Passed && self.summary.changed_objects == 0 && !self.expand {
+            entries.retain(|entry| entry.section != Category::Existing);
+            if let count @ 1.. = self.summary.count(Category::Existing) {
+                let errors = pluralize(count, "existing error");
+                report.summary += &format!("; {errors} (use --expand)");
+            }
         }
+        if status != ReportStatus::Failed && self.summary.changed_objects == 0 && !self.expand {
+            report.coverage.clear();
+        }
+        report.entries = entries;
+        report
+    }
+
+    fn landscape_names(&self) -> Vec<String> {
+        let landscapes = self.landscapes.iter();
+        landscapes
+            .filter_map(|landscape| landscape.name.clone())
+            .collect()
+    }
+
+    /// Says how many Shoots were considered. Landscapes whose fleets were read share a line.
+    fn describe_shoots(&self) -> Vec<String> {
+        let fleets = &self.fleets;
+        let is_complete = |fleet: &super::LandscapeFleet| {
+            let exports = &fleet.counts.exports;
+            !exports.is_empty()
+                && exports
+                    .iter()
+                    .all(|export| export.shoots > 0 && export.namespaces.is_none())
+        };
+        let lacks_export = |fleet: &super::LandscapeFleet| fleet.counts.exports.is_empty();
+        let source = match fleets.as_slice() {
+            [fleet] => return vec![format!("Considered {}", fleet.counts)],
+            _ if self.expand || fleets.is_empty() => None,
+            _ if fleets.iter().all(is_complete) => Some(", including the stored ones"),
+            _ if fleets.iter().all(lacks_export) => Some(" in manifests, without an export"),
+            _ => None,
+        };
+        let Some(source) = source else {
+            let lines = fleets.iter();
+            return lines
+                .map(|fleet| format!("[{}] Considered {}", fleet.landscape, fleet.counts))
+                .collect();
+        };
+        let total = pluralize(
+            fleets.iter().map(|fleet| fleet.counts.shoots).sum(),
+            "Shoot",
+        );
+        let counts = fleets.iter();
+        let counts = counts.map(|fleet| format!("{} in {}", fleet.counts.shoots, fleet.landscape));
+        let counts: Vec<String> = counts.collect();
+        vec![format!("Considered {total}{source}: {}", counts.join(", "))]
     }
 
     /// Shows how to accept the failing risks, unless there are errors to fix first.
@@ -59,11 +115,7 @@ impl CheckReport {
 
     fn totals(&self) -> String {
         let summary = &self.summary;
-        let names: Vec<String> = self
-            .landscapes
-            .iter()
-            .filter_map(|landscape| landscape.name.clone())
-            .collect();
+        let names = self.landscape_names();
         let mut line = format!("{} checked", pluralize(summary.linted_objects, "object"));
         if !names.is_empty() {
             line += &format!(" in {}", join_with_and(&names));
@@ -77,58 +129,4 @@ impl CheckReport {
         }
         line
     }
-}
-
-/// Continues `lead` with what fails the check.
-pub(crate) fn describe_failure(lead: &str, summary: &Summary) -> String {
-    let count = |category| summary.failing(category);
-    let shoots = format!(" to {}", pluralize(summary.shoots_at_risk, "running Shoot"));
-    let failures = describe_counts(&[
-        (count(Category::Error), "error", ""),
-        (count(Category::Risk), "risk", &shoots),
-        (
-            count(Category::Unknown),
-            "item",
-            " that could not be checked",
-        ),
-    ]);
-    format!("{lead}: {}", failures.unwrap_or_default())
-}
-
-/// Continues `lead` with the caveats of a check that passes.
-pub(crate) fn describe_pass(lead: &str, summary: &Summary) -> String {
-    let caveats = describe_counts(&[
-        (summary.count(Category::Accepted), "accepted risk", ""),
-        (summary.count(Category::Policy), "policy change", ""),
-    ]);
-    let effects = describe_effects(summary);
-    let mut gaps = describe_gaps(summary, |gap| gap.kind != CoverageGap::ChangedPolicy);
-    if summary.count(Category::Blocker) > 0 {
-        gaps.insert(0, "an existing error blocks its deployment".to_owned());
-    }
-    let mut headline = match caveats {
-        Some(caveats) => format!("{lead} with {caveats}"),
-        None if !effects.is_empty() => lead.to_owned(),
-        None if !gaps.is_empty() => format!("{lead}: no new errors"),
-        None if summary.changed_objects == 0 => format!("{lead}: no Gardener object changed"),
-        None if summary.lacks_shoots => {
-            format!("{lead}: no new errors; there were no Shoots to check")
-        }
-        None => format!("{lead}: no new errors, and no Shoot in the input is at risk"),
-    };
-    if !effects.is_empty() {
-        headline += &format!(", but the change {}", join_with_and(&effects));
-    }
-    if !gaps.is_empty() {
-        headline += &format!("; {}", join_with_and(&gaps));
-    }
-    headline
-}
-
-/// Joins the nonzero counts. Each has a noun and the text that follows it.
-fn describe_counts(counts: &[(usize, &str, &str)]) -> Option<String> {
-    let parts: Vec<String> = (counts.iter().filter(|(count, ..)| *count > 0))
-        .map(|(count, noun, suffix)| pluralize(*count, noun) + *suffix)
-        .collect();
-    (!parts.is_empty()).then(|| join_with_and(&parts))
 }

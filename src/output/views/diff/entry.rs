@@ -1,115 +1,20 @@
-//! The building blocks of the report: its status, sections and entries.
+//! One entry of the report.
 
-use super::messages::{MAX_NAMES, list_shoots};
+use super::EntryMarker;
+use super::affected::AffectedShoot;
+use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
-use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::group_by_key;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Category, Verdict};
+use crate::ops::assessment::{Category, EditKey};
 
-/// The overall result, best first. Only `Passed` is shown in green.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReportStatus {
-    #[default]
-    Passed,
-    Risky,
-    Unknown,
-    /// The result is unknown, and that fails the run.
-    Incomplete,
-    Failed,
-}
-
-impl ReportStatus {
-    pub(crate) fn symbol(self) -> &'static str {
-        match self {
-            Self::Passed => "✓",
-            Self::Risky => "!",
-            Self::Unknown | Self::Incomplete => "?",
-            Self::Failed => "✗",
-        }
-    }
-}
-
-impl From<Verdict> for ReportStatus {
-    fn from(verdict: Verdict) -> Self {
-        match verdict {
-            Verdict::Passed(_) => Self::Passed,
-            Verdict::Risky => Self::Risky,
-            Verdict::Unknown => Self::Unknown,
-            Verdict::Incomplete => Self::Incomplete,
-            Verdict::Denied | Verdict::Rejected => Self::Failed,
-        }
-    }
-}
-
-/// The sign in front of an entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum EntryMarker {
-    Failure,
-    Warning,
-    Unknown,
-    Note,
-    Added,
-    Removed,
-    Changed,
-    /// Nodes are drained, and then replaced or updated.
-    Rollout,
-}
-
-impl EntryMarker {
-    pub(crate) fn symbol(self) -> &'static str {
-        match self {
-            Self::Failure => "✗",
-            Self::Warning => "!",
-            Self::Unknown => "?",
-            Self::Note => "•",
-            Self::Added => "+",
-            Self::Removed => "-",
-            Self::Changed => "~",
-            Self::Rollout => "↻",
-        }
-    }
-}
-
-/// Each category is a section of the report.
-impl Category {
-    pub(crate) fn heading(self) -> &'static str {
-        match self {
-            Self::Error => "Errors",
-            Self::Risk => "Risks to running Shoots",
-            Self::Denied => "Denied by --deny-impact",
-            Self::Unknown => "Could not be checked",
-            Self::Gap => "Not checked",
-            Self::Blocker => "Existing errors that block the deployment",
-            Self::Policy => "This change modifies the check itself",
-            Self::Accepted => "Accepted risks",
-            Self::Nodes => "Nodes",
-            Self::Warning => "New warnings",
-            Self::Existing => "Pre-existing errors",
-            Self::Advice => "Before you apply",
-            Self::Unanalyzed => "Changed fields whose effect is not analyzed",
-            Self::Routine => "Changes",
-            Self::Note => "Notes",
-        }
-    }
-
-    /// Returns whether a format may hide the section until the reader expands it.
-    pub(crate) fn is_collapsible(self) -> bool {
-        matches!(self, Self::Routine | Self::Existing | Self::Note)
-    }
-
-    fn default_marker(self) -> EntryMarker {
-        match self {
-            Self::Error | Self::Denied => EntryMarker::Failure,
-            Self::Risk | Self::Policy | Self::Accepted | Self::Warning => EntryMarker::Warning,
-            Self::Blocker => EntryMarker::Warning,
-            Self::Unknown | Self::Gap => EntryMarker::Unknown,
-            Self::Nodes | Self::Unanalyzed | Self::Routine => EntryMarker::Changed,
-            Self::Advice | Self::Existing | Self::Note => EntryMarker::Note,
-        }
-    }
-}
+/// The label of the line that stands for [`ReportEntry::affected`].
+pub(super) const AFFECTS: &str = "affects";
+/// The label of the line that stands for [`ReportEntry::regions`].
+pub(super) const REGIONS: &str = "regions";
 
 /// One item of the report. Its strings are plain text, which each format escapes.
 #[derive(Clone, Debug)]
@@ -121,14 +26,68 @@ pub(crate) struct ReportEntry {
     pub text: String,
     /// `file:line:column`, or empty.
     pub location: String,
-    /// Additional lines, such as `help: …`.
-    pub details: Vec<String>,
-    /// Every affected Shoot with its pools, if the details name only some of them.
-    pub affected: Vec<String>,
+    /// Where other profiles or landscapes have the same edit.
+    pub other_locations: Vec<String>,
+    pub details: Vec<EntryDetail>,
+    pub affected: Vec<AffectedShoot>,
+    /// The regions that the entry is limited to.
+    pub regions: Vec<String>,
     /// Further occurrences of the same thing, which only HTML lists.
     pub similar: Vec<Self>,
     /// Whether it is about a file that was not read, and so belongs to no landscape.
     pub is_about_file: bool,
+    pub landscape: Option<String>,
+    /// What the entry stands for. Entries with the same edits are merged, unless there are none.
+    pub edits: Vec<EditKey>,
+    /// The object in the heading, for the heading of a merged entry.
+    pub subject: Option<EntrySubject>,
+    /// Replaces a `text` that is only true of one object, if entries are merged.
+    pub merged_text: Option<String>,
+}
+
+/// An additional line, such as `help: …`.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EntryDetail {
+    /// Empty for a line without a label.
+    pub label: &'static str,
+    pub text: String,
+    /// `file:line:column`, or empty.
+    pub location: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct EntrySubject {
+    pub kind: String,
+    pub name: String,
+}
+
+impl EntrySubject {
+    pub(super) fn new(item: &DecodedObject<'_>) -> Self {
+        Self {
+            kind: item.object.kind.as_str().to_owned(),
+            name: item.object.qualified(),
+        }
+    }
+}
+
+impl From<String> for EntryDetail {
+    fn from(text: String) -> Self {
+        Self {
+            text,
+            ..Self::default()
+        }
+    }
+}
+
+impl EntryDetail {
+    pub(crate) fn line(&self) -> String {
+        let text = &self.text;
+        match (self.label, self.location.as_str()) {
+            ("", "") => text.clone(),
+            ("", prefix) | (prefix, "") => format!("{prefix}: {text}"),
+            (label, location) => format!("{label}: {text} ({location})"),
+        }
+    }
 }
 
 impl ReportEntry {
@@ -143,19 +102,32 @@ impl ReportEntry {
             marker: section.default_marker(),
             text: text.into(),
             location: String::new(),
+            other_locations: Vec::new(),
             details: Vec::new(),
             affected: Vec::new(),
+            regions: Vec::new(),
             similar: Vec::new(),
             is_about_file: false,
+            landscape: None,
+            edits: Vec::new(),
+            subject: None,
+            merged_text: None,
         }
     }
 
     /// Lists many similar entries as one, unless they are to be expanded.
     pub(crate) fn fold(mut entries: Vec<Self>, expand: bool) -> Vec<Self> {
         if !expand && entries.len() > MAX_UNGROUPED {
-            entries[0].similar = entries.split_off(1);
+            let similar = entries.split_off(1);
+            entries[0].add_similar(similar);
         }
         entries
+    }
+
+    pub(super) fn add_similar(&mut self, similar: Vec<Self>) {
+        let edits = similar.iter().flat_map(|entry| &entry.edits);
+        self.edits.extend(edits.cloned());
+        self.similar.extend(similar);
     }
 
     /// Marks a risk that fails the command.
@@ -166,9 +138,11 @@ impl ReportEntry {
         self
     }
 
-    pub(crate) fn add_detail(&mut self, label: &str, text: Option<String>) {
-        self.details
-            .extend(text.map(|text| format!("{label}: {text}")));
+    pub(crate) fn add_detail(&mut self, label: &'static str, text: Option<String>) {
+        self.details.extend(text.map(|text| EntryDetail {
+            label,
+            ..EntryDetail::from(text)
+        }));
     }
 
     pub(crate) fn add_affected(
@@ -177,43 +151,42 @@ impl ReportEntry {
         sources: &Sources,
         expand: bool,
     ) {
-        let shoots = list_shoots(pools, sources);
-        let shown = if expand { pools.len() } else { MAX_NAMES - 1 };
-        let described = shoots.iter().map(|(name, pools)| match pools.as_slice() {
-            [] => name.clone(),
-            [pool] => format!("{name} (pool {pool})"),
-            pools => format!("{name} (pools {})", join_truncated(pools, shown, shown + 1)),
-        });
-        if expand || shoots.len() <= MAX_NAMES {
-            let list = described.collect::<Vec<_>>().join(", ");
-            return self.add_detail("affects", (!list.is_empty()).then_some(list));
+        self.affected = AffectedShoot::list(pools, sources);
+        self.add_detail(AFFECTS, self.describe_affected(expand));
+    }
+
+    pub(super) fn add_regions(&mut self, regions: Vec<String>, expand: bool) {
+        let list = (!regions.is_empty()).then(|| name_list(&regions, "region", expand));
+        self.regions = regions;
+        self.add_detail(REGIONS, list);
+    }
+
+    /// Returns the location, and how many others there are.
+    pub(crate) fn describe_location(&self) -> String {
+        match self.other_locations.len() {
+            0 => self.location.clone(),
+            count => format!("{}, and {count} more", self.location),
         }
-        self.affected = described.collect();
-        let mut total = pluralize(shoots.len(), "Shoot");
-        let count = shoots.iter().map(|(_, pools)| pools.len()).sum();
-        if count > shoots.len() && shoots.iter().all(|(_, pools)| !pools.is_empty()) {
-            total = format!("{} in {total}", pluralize(count, "worker pool"));
-        }
-        let first: Vec<_> = (shoots.into_iter().take(MAX_NAMES - 1))
-            .map(|(name, _)| name)
-            .collect();
-        self.add_detail(
-            "affects",
-            Some(format!("{total} ({}, …)", first.join(", "))),
-        );
     }
 
     /// Returns the main line with its location.
     pub(crate) fn line(&self) -> String {
         match self.location.as_str() {
             "" => self.text.clone(),
-            location => format!("{} ({location})", self.text),
+            _ => format!("{} ({})", self.text, self.describe_location()),
         }
+    }
+
+    /// Returns the main line and the details as the message of a finding.
+    pub(super) fn message(&self) -> String {
+        let details = self.details.iter().map(EntryDetail::line);
+        let parts: Vec<String> = std::iter::once(self.text.clone()).chain(details).collect();
+        parts.join("; ")
     }
 
     /// Returns the details, followed by a line that stands for the similar entries.
     pub(crate) fn detail_lines(&self) -> Vec<String> {
-        let mut lines = self.details.clone();
+        let mut lines: Vec<String> = self.details.iter().map(EntryDetail::line).collect();
         if !self.similar.is_empty() {
             let places = self.similar.iter().map(|entry| match &entry.object {
                 object if *object != self.object => object,

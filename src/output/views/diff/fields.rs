@@ -4,8 +4,9 @@ use serde_json::Value;
 
 use super::ReportEntry;
 use super::context::ReportContext;
+use super::entry::EntrySubject;
 use super::messages::object_title;
-use crate::ops::assessment::ItemContent;
+use crate::ops::assessment::{EditKey, ItemContent};
 use crate::ops::diff::FieldEdit;
 
 /// Longer values, such as certificates, are shortened.
@@ -22,6 +23,8 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             let title = object_title(&object, context.sources);
             Some(ReportEntry {
                 location: context.location(Some(field.place)),
+                edits: vec![EditKey::for_field(field)],
+                subject: Some(EntrySubject::new(object.item)),
                 ..ReportEntry::new(item.category, &title, describe_field(field))
             })
         }

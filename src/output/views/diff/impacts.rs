@@ -14,6 +14,7 @@ use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
+use crate::ops::assessment::is_general_default;
 use crate::ops::diff::{ChangeState, ComparedObject};
 
 /// A change with the context that is needed to describe it.
@@ -98,13 +99,15 @@ impl<'a> ChangeDescription<'a> {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
             ImpactDetail::Default => {
-                let machines = self.labelled_machine_types();
+                let scope = match is_general_default(self.object, change) && !self.expand {
+                    true => String::new(),
+                    false => format!(" for {}", self.labelled_machine_types()),
+                };
                 match change.images.first() {
-                    Some((image, _)) => format!(
-                        "default {image} version for {machines}: {}",
-                        self.versions()
-                    ),
-                    None => format!("default image for {machines}: {values}"),
+                    Some((image, _)) => {
+                        format!("default {image} version{scope}: {}", self.versions())
+                    }
+                    None => format!("default image{scope}: {values}"),
                 }
             }
             ImpactDetail::Stuck(missing_path) => self.upgrade_path(missing_path),
@@ -487,7 +490,10 @@ impl<'a> ChangeDescription<'a> {
             return format!("now expires {}", format_date(*date));
         }
         let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
-        format_transition(before, after)
+        let mut text = format_transition(before, after);
+        let date = self.change.past_expiration.filter(|_| self.entries == 1);
+        text.extend(date.map(|date| format!(", because {} is in the past", date.date())));
+        text
     }
 
     fn machine_types(&self) -> String {
@@ -529,7 +535,7 @@ fn describe_lifecycle(value: &ChangeValue) -> String {
     }
 }
 
-fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
+pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
     let noun = entry_noun(entry.list).to_owned() + if count > 1 { "s" } else { "" };
     match (entry.list, entry.of, &*entry.name) {
         (_, "", "") => format!("{noun} without a readable name"),

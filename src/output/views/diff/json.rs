@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::fields::printable_values;
 use super::nodes::{JsonPoolPlan, pool_plans};
 use super::summary::AffectedCounts;
-use super::{FindingJson, list_findings, messages};
+use super::{EventJson, FindingJson, list_findings, messages};
 use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
@@ -59,6 +59,10 @@ pub struct DiffReport<'a> {
     notes: Vec<JsonFinding<'a>>,
     /// The objects that are added, removed or changed, or whose parent changes.
     objects: Vec<JsonObject<'a>>,
+    /// What happens to running Shoots, ordered by time and then by the number of Shoots. Omitted
+    /// inside the output of `cpcap check`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    timeline: Option<Vec<EventJson>>,
     /// What happens to the nodes of each affected worker pool. Rejected Shoots are left out.
     nodes: Vec<JsonPoolPlan>,
     /// The Shoots that were considered, and where they came from.
@@ -328,8 +332,11 @@ impl<'a> DiffReport<'a> {
 
     /// Omits `findings`, for a report that lists them itself.
     pub(crate) fn without_findings(self) -> Self {
-        let findings = None;
-        Self { findings, ..self }
+        Self {
+            findings: None,
+            timeline: None,
+            ..self
+        }
     }
 
     pub(super) fn from_diff(
@@ -384,6 +391,7 @@ impl<'a> DiffReport<'a> {
                     convert_object(item, &details.unanalyzed, risks, sources)
                 })
                 .collect(),
+            timeline: Some(EventJson::list(&assessment.summary.timeline)),
             nodes: pool_plans(&assessment.comparison.nodes, sources),
             coverage: assessment.comparison.coverage.clone(),
             counts,

@@ -1,15 +1,19 @@
-//! Renders the report as a pull request comment. Only routine changes and notes are collapsed.
+//! Renders the report as a pull request comment. Only long lists of edits, existing errors and notes
+//! are collapsed.
 
 use std::collections::HashSet;
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportStatus};
 use crate::ops::assessment::Category;
-use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
+use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_comment_cell};
 
 /// The maximum size of the comment in bytes.
 pub const LIMIT: usize = COMMENT_LIMIT;
 /// The bytes reserved for the heading and truncation notice of a section.
 const SECTION_OVERHEAD: usize = 300;
+/// More routine edits than this are collapsed.
+const MAX_VISIBLE_EDITS: usize = 15;
+const EDIT_TABLE_HEADER: &str = "| Edit | Location |\n| --- | --- |\n";
 
 impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
@@ -25,19 +29,52 @@ impl ChangeReport {
             escape(&self.headline)
         );
         let totals: Vec<&str> = self.closing_lines().map(String::as_str).collect();
-        for line in [&totals.join(". "), &self.hint] {
+        let mut closing = String::new();
+        for line in [&self.hint, &totals.join(". ")] {
             if !line.is_empty() {
-                out += &format!("\n{}\n", escape(line));
+                closing += &format!("\n{}\n", escape(line));
             }
         }
         let sections = self.sections();
+        // Share the remaining space, so that many errors cannot push out the risks.
+        let share = |out: &str, parts: usize| {
+            let remaining = LIMIT.saturating_sub(out.len() + closing.len());
+            (remaining / parts).saturating_sub(SECTION_OVERHEAD)
+        };
+        out += &self.markdown_timeline(share(&out, sections.len() + 1));
         for (index, (section, entries)) in sections.iter().enumerate() {
-            // Share the remaining space, so that many errors cannot push out the risks.
-            let share = LIMIT.saturating_sub(out.len()) / (sections.len() - index);
-            out +=
-                &self.markdown_section(*section, entries, share.saturating_sub(SECTION_OVERHEAD));
+            out += &self.markdown_section(*section, entries, share(&out, sections.len() - index));
+        }
+        out + &closing
+    }
+
+    fn markdown_timeline(&self, budget: usize) -> String {
+        let timeline = &self.timeline;
+        if timeline.rows.is_empty() {
+            return String::new();
+        }
+        let header: Vec<String> = timeline.header().map(escape_comment_cell).collect();
+        let alignment = " --: |".repeat(timeline.shoot_columns.len());
+        let mut out = format!(
+            "\n#### {}\n\n| {} |\n| --- | --- |{alignment}\n",
+            timeline.heading(),
+            header.join(" | ")
+        );
+        for (index, row) in timeline.rows.iter().enumerate() {
+            let mut cells = vec![escape_comment_cell(&row.when), join_lines(&row.lines)];
+            cells.extend(row.shoots.iter().map(|text| escape_comment_cell(text)));
+            let line = format!("| {} |\n", cells.join(" | "));
+            if out.len() + line.len() > budget {
+                return out + &self.note_omitted(timeline.rows.len() - index);
+            }
+            out += &line;
         }
         out
+    }
+
+    fn note_omitted(&self, count: usize) -> String {
+        let command = self.command;
+        format!("\n_{count} more not shown. Run `{command} --expand` to see all._\n")
     }
 
     fn markdown_section(
@@ -49,15 +86,15 @@ impl ChangeReport {
         let (shown, omitted) = entries.split_at(count_within(entries, budget));
         let mut body = String::new();
         for (object, entries) in ReportEntry::group_by_object(shown) {
-            body += &object_heading(object);
-            body.extend(entries.into_iter().map(list_item));
+            body += &object_heading(section, object);
+            body.extend(entries.into_iter().map(format_entry));
         }
         if !omitted.is_empty() {
-            let (number, command) = (omitted.len(), self.command);
-            body += &format!("\n_{number} more not shown. Run `{command} --expand` to see all._\n");
+            body += &self.note_omitted(omitted.len());
         }
         let heading = section.heading();
-        if section.is_collapsible() {
+        let is_short = section == Category::Routine && entries.len() <= MAX_VISIBLE_EDITS;
+        if section.is_collapsible() && !is_short {
             format!(
                 "\n<details><summary>{heading} ({})</summary>\n{body}\n</details>\n",
                 entries.len()
@@ -73,9 +110,9 @@ fn count_within(entries: &[&ReportEntry], budget: usize) -> usize {
     let (mut objects, mut size) = (HashSet::new(), 0);
     for (index, entry) in entries.iter().enumerate() {
         if objects.insert(entry.object.as_str()) {
-            size += object_heading(&entry.object).len();
+            size += object_heading(entry.section, &entry.object).len();
         }
-        size += list_item(entry).len();
+        size += format_entry(entry).len();
         if size > budget {
             return index;
         }
@@ -83,14 +120,35 @@ fn count_within(entries: &[&ReportEntry], budget: usize) -> usize {
     entries.len()
 }
 
-fn object_heading(object: &str) -> String {
+/// Edits are short, and fit in a table. Problems have longer explanations.
+fn is_table(section: Category) -> bool {
+    matches!(section, Category::Routine | Category::Unanalyzed)
+}
+
+fn object_heading(section: Category, object: &str) -> String {
+    let header = if is_table(section) {
+        EDIT_TABLE_HEADER
+    } else {
+        ""
+    };
     match object {
-        "" => "\n".to_owned(),
-        object => format!("\n**{}**\n\n", escape(object)),
+        "" => format!("\n{header}"),
+        object => format!("\n**{}**\n\n{header}", escape(object)),
     }
 }
 
-fn list_item(entry: &ReportEntry) -> String {
+fn join_lines(lines: &[String]) -> String {
+    let lines: Vec<String> = lines.iter().map(|line| escape_comment_cell(line)).collect();
+    lines.join("<br>")
+}
+
+fn format_entry(entry: &ReportEntry) -> String {
+    if is_table(entry.section) {
+        let mut lines = entry.detail_lines();
+        lines.insert(0, entry.text.clone());
+        let location = escape_comment_cell(&entry.describe_location());
+        return format!("| {} | {location} |\n", join_lines(&lines));
+    }
     let icon = match entry.marker {
         EntryMarker::Failure => "❌ ",
         EntryMarker::Warning => "⚠️ ",

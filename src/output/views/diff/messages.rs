@@ -26,19 +26,8 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
     match &question.why {
         OpenReason::Pairing(ambiguous) => messages::describe_ambiguous_pairing(ambiguous, sources),
         OpenReason::NoShoots { removed, elsewhere } => {
-            let reason = if *removed {
-                "The change also removes all Shoots of this landscape; wait until they are deleted \
-                 before you apply the profile"
-            } else if *elsewhere {
-                "The Shoots in the input belong to a closer profile with the same name; pass this \
-                 profile's Shoots with --with, or compare the files in their landscape directory"
-            } else if sources.deployment().exports.is_empty() {
-                "The input has no Shoots for this profile; pass them with --stored or --live"
-            } else {
-                "The stored objects have no Shoots for this profile either; check that they are \
-                 from the right garden cluster"
-            };
-            format!("{subject} ({places}): the removed entries may still be in use. {reason}")
+            let text = describe_missing_shoots(*removed, *elsewhere, sources);
+            format!("{subject} ({places}): {text}")
         }
         OpenReason::RemovedUsers => format!(
             "{subject} ({places}): the removed entries are used by {} that the change also deletes \
@@ -76,6 +65,22 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
             },
         ),
     }
+}
+
+pub(super) fn describe_missing_shoots(removed: bool, elsewhere: bool, sources: &Sources) -> String {
+    let reason = if removed {
+        "The change also removes all Shoots of this landscape; wait until they are deleted \
+                 before you apply the profile"
+    } else if elsewhere {
+        "The Shoots in the input belong to a closer profile with the same name; pass this \
+                 profile's Shoots with --with, or compare the files in their landscape directory"
+    } else if sources.deployment().exports.is_empty() {
+        "The input has no Shoots for this profile; pass them with --stored or --live"
+    } else {
+        "The stored objects have no Shoots for this profile either; check that they are \
+                 from the right garden cluster"
+    };
+    format!("the removed entries may still be in use. {reason}")
 }
 
 fn format_locations(places: &[Place], sources: &Sources) -> String {

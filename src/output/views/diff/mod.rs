@@ -2,6 +2,7 @@
 //!
 //! It is converted to a `ChangeReport`, which the text, Markdown and HTML formats share.
 
+mod affected;
 mod changes;
 mod context;
 mod coverage;
@@ -12,6 +13,7 @@ mod impacts;
 mod json;
 mod markdown;
 mod matrix;
+mod merge;
 mod messages;
 mod nodes;
 mod released;
@@ -19,19 +21,27 @@ mod report;
 mod risks;
 mod routine;
 mod siblings;
+mod status;
 mod summary;
 mod text;
+mod timeline;
 
 pub use changes::EditEffects;
 pub(crate) use coverage::{CoverageJson, describe_gaps};
-pub(crate) use entry::{EntryMarker, ReportEntry, ReportStatus};
+pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
+pub(crate) use impacts::describe_entry;
 pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
+pub(crate) use merge::merge_entries;
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
-pub(crate) use report::{ChangeReport, list_findings};
+pub(crate) use report::{
+    ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices,
+};
+pub(crate) use status::{EntryMarker, ReportStatus};
 pub(crate) use summary::describe_effects;
+pub(crate) use timeline::{EventJson, TimelineTable, describe_maintenance, name_shoots};
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]

@@ -3,19 +3,24 @@
 use std::sync::Arc;
 
 use super::context::{ReportContext, object_finding};
+use super::entry::EntrySubject;
 use super::matrix::ChangeMatrix;
 use super::{
-    EntryMarker, ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, routine,
-    summary,
+    EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus, TimelineTable,
+    describe_entry, fields, merge_entries, messages, nodes, risks, routine, summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::rules;
-use crate::ops::assessment::{AssessedItem, Assessment, Category, ItemContent};
-use crate::ops::diff::{ChangeState, ComparedObject};
+use crate::gardener::nodes::NodeAction;
+use crate::ops::assessment::{AssessedItem, Assessment, Category, EditKey, ItemContent};
+use crate::ops::diff::{
+    ChangeState, ComparedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
+};
 use crate::output::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.
@@ -26,6 +31,9 @@ pub(crate) struct ChangeReport {
     pub status: ReportStatus,
     /// The verdict as one sentence.
     pub headline: String,
+    /// The result in each landscape, which only the HTML page shows.
+    pub landscapes: Vec<LandscapeResult>,
+    pub timeline: TimelineTable,
     /// Within a section the most severe entry comes first, so that truncation keeps it.
     pub entries: Vec<ReportEntry>,
     /// For each landscape, how many Shoots were considered and where they came from.
@@ -40,6 +48,16 @@ pub(crate) struct ChangeReport {
     pub matrices: Vec<ChangeMatrix>,
 }
 
+/// The result in one landscape.
+#[derive(Clone, Debug)]
+pub(crate) struct LandscapeResult {
+    pub name: String,
+    pub status: ReportStatus,
+    pub headline: String,
+    /// What was checked.
+    pub totals: String,
+}
+
 impl ChangeReport {
     /// Builds the report. With `expand`, lists are not abbreviated.
     pub(crate) fn from_assessment(
@@ -47,26 +65,14 @@ impl ChangeReport {
         sources: &Sources,
         expand: bool,
     ) -> Self {
-        let context = ReportContext {
-            assessment,
-            sources,
-            expand,
-        };
-        let mut entries = context.finding_entries();
-        entries.extend(risks::list_entries(context));
-        entries.extend(fields::list_entries(context));
-        let items = assessment.items.iter();
-        entries.extend(items.filter_map(|item| context.entry(item)));
-        entries.extend(routine::list_entries(context));
-        let matrices = assessment.comparison.objects().filter_map(|object| {
-            let title = messages::object_title(&object, sources);
-            ChangeMatrix::new(title, &object.details.changes)
-        });
+        let entries = list_entries(assessment, sources, expand);
         Self {
             command: "cpcap diff",
             status: assessment.summary.verdict().into(),
             headline: summary::format_headline(assessment),
-            entries: fold_across_objects(entries, expand),
+            landscapes: Vec::new(),
+            timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
+            entries: merge_entries(entries, &[], expand),
             summary: summary::format_totals(assessment),
             coverage: (assessment.comparison.coverage.iter())
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
@@ -74,7 +80,7 @@ impl ChangeReport {
                 .collect(),
             hint: String::new(),
             title: summary::page_title(&assessment.comparison.diff.objects, sources),
-            matrices: matrices.collect(),
+            matrices: list_matrices(assessment, sources),
         }
     }
 
@@ -95,16 +101,45 @@ impl ChangeReport {
     }
 }
 
-/// Lists an entry once if many objects have it, as when all Shoots get the same edit.
-fn fold_across_objects(entries: Vec<ReportEntry>, expand: bool) -> Vec<ReportEntry> {
-    let key = |entry: &ReportEntry| (entry.section, entry.text.clone(), entry.details.clone());
-    let groups = group_by_key(entries.into_iter().map(|entry| (key(&entry), entry))).into_iter();
-    groups
-        .flat_map(|(_, entries)| {
-            let is_folded = entries.iter().any(|entry| !entry.similar.is_empty());
-            ReportEntry::fold(entries, expand || is_folded)
-        })
-        .collect()
+/// Describes the items of an assessment. The entries of different objects are not merged yet.
+pub(crate) fn list_entries(
+    assessment: &Assessment<'_>,
+    sources: &Sources,
+    expand: bool,
+) -> Vec<ReportEntry> {
+    let context = ReportContext {
+        assessment,
+        sources,
+        expand,
+    };
+    let mut entries = context.finding_entries();
+    entries.extend(risks::list_entries(context));
+    let items = assessment.items.iter();
+    entries.extend(items.filter_map(|item| context.entry(item)));
+    entries.extend(routine::list_entries(context));
+    entries.extend(fields::list_entries(context));
+    let landscape = assessment.policy.landscape.map(str::to_owned);
+    for entry in &mut entries {
+        entry.landscape.clone_from(&landscape);
+        for similar in &mut entry.similar {
+            similar.landscape.clone_from(&landscape);
+        }
+    }
+    entries
+}
+
+pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ChangeMatrix> {
+    let matrices = assessment.comparison.objects().filter_map(|object| {
+        let mut title = messages::object_title(&object, sources);
+        title.extend(
+            assessment
+                .policy
+                .landscape
+                .map(|name| format!(", in {name}")),
+        );
+        ChangeMatrix::new(title, &object.details.changes)
+    });
+    matrices.collect()
 }
 
 /// Returns one finding for each item, except for the routine and unanalyzed changes.
@@ -132,17 +167,21 @@ impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
         let findings = (self.assessment.items.iter()).filter_map(|item| match &item.content {
-            ItemContent::Finding(finding) => Some((item.category, &**finding)),
+            ItemContent::Finding(finding) => {
+                // The findings of different profiles are merged later, if they have the same cause.
+                let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
+                let profile = (!is_shoot).then(|| finding.subject.qualified());
+                Some(((item.category, profile), &**finding))
+            }
             _ => None,
         });
         let mut entries = Vec::new();
-        for (category, findings) in group_by_key(findings) {
+        for ((category, _), findings) in group_by_key(findings) {
             let describe = |finding| self.finding_entry(category, finding);
             for group in group_similar(&findings, |_| self.expand) {
-                entries.push(ReportEntry {
-                    similar: group.others.into_iter().map(describe).collect(),
-                    ..describe(group.first)
-                });
+                let mut entry = describe(group.first);
+                entry.add_similar(group.others.into_iter().map(describe).collect());
+                entries.push(entry);
             }
         }
         entries
@@ -154,24 +193,38 @@ impl<'a> ReportContext<'a> {
         let users = removal.map_or(&[][..], |change| &change.pools);
         let shown = match finding.related.len() {
             // The list of affected Shoots takes the place of their locations.
-            _ if users.len() > 1 && !self.expand => 1,
+            _ if !users.is_empty() && !self.expand => 1,
             count => count,
         };
         for label in finding.related.iter().take(shown) {
-            entry.add_detail(
-                &self.sources.place_of(label.place),
-                Some(label.text.clone()),
-            );
+            entry.details.push(EntryDetail {
+                location: self.sources.place_of(label.place),
+                ..EntryDetail::from(label.text.clone())
+            });
         }
-        if users.len() > 1 {
+        if !users.is_empty() {
             entry.add_affected(users, self.sources, self.expand);
         }
+        entry
+            .edits
+            .push(EditKey::for_finding(self.assessment, finding));
+        let removed = removal.and_then(|change| change.entry.as_ref());
+        entry.merged_text = removed.map(|entry| {
+            format!(
+                "{} cannot be removed, because it is still in use",
+                describe_entry(entry, 1)
+            )
+        });
         entry.add_detail("help", finding.help.clone());
         entry.is_about_file = is_about_repository(finding);
         if !entry.is_about_file {
             let subject = &finding.subject;
             let object = format!("{} {}", subject.kind(), subject.qualified());
             object.trim().clone_into(&mut entry.object);
+            entry.subject = subject.kind.clone().map(|kind| EntrySubject {
+                kind,
+                name: subject.qualified(),
+            });
             entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
             entry.location = self.sources.place_of(finding.place);
             entry.add_detail("rule", Some(finding.rule.to_owned()));
@@ -182,21 +235,47 @@ impl<'a> ReportContext<'a> {
     /// Describes an item that needs no grouping.
     fn entry(self, item: &AssessedItem<'a>) -> Option<ReportEntry> {
         Some(match item.content {
-            ItemContent::Question(question) => {
-                let text = messages::describe_question(question, self.sources);
-                ReportEntry::new(item.category, "", text)
-            }
+            ItemContent::Question(question) => self.question_entry(item.category, question),
             ItemContent::Object(object) => self.object_entry(item.category, object),
-            ItemContent::NodeStep(ref step) => nodes::describe_step(self, step).entry,
+            ItemContent::NodeStep(ref step) => {
+                let entry = nodes::describe_step(self, step).entry;
+                match step {
+                    NodeStep::ProfileAction(pools) => identify_rollout(entry, pools[0]),
+                    _ => entry,
+                }
+            }
             ItemContent::NodeRisk(ref risk) => {
                 let entry = nodes::describe_risk(self, item.category, risk).entry;
-                entry.failing(item.fails)
+                match &risk.risk {
+                    NodeRisk::ProfileRollout(pools) => identify_rollout(entry, pools[0]),
+                    _ => entry,
+                }
+                .failing(item.fails)
             }
             ItemContent::Finding(_)
             | ItemContent::Risk(_)
             | ItemContent::Change(..)
             | ItemContent::Field(..) => return None,
         })
+    }
+
+    fn question_entry(self, category: Category, question: &OpenQuestion) -> ReportEntry {
+        let OpenReason::NoShoots { removed, elsewhere } = question.why else {
+            let text = messages::describe_question(question, self.sources);
+            return ReportEntry::new(category, "", text);
+        };
+        let subject = EntrySubject {
+            kind: question.subject.kind().to_owned(),
+            name: question.subject.qualified(),
+        };
+        let heading = format!("{} {}", subject.kind, subject.name);
+        let text = messages::describe_missing_shoots(removed, elsewhere, self.sources);
+        ReportEntry {
+            location: self.location(question.places.first().copied()),
+            edits: vec![EditKey::NoShoots { removed, elsewhere }],
+            subject: Some(subject),
+            ..ReportEntry::new(category, heading, text)
+        }
     }
 
     fn finding(self, item: &AssessedItem<'a>) -> Option<ReportFinding> {
@@ -260,7 +339,25 @@ impl<'a> ReportContext<'a> {
         ReportEntry {
             marker,
             location: self.sources.place_of(object.place()),
+            edits: vec![EditKey::for_object(object)],
             ..ReportEntry::new(category, "", text)
         }
+    }
+}
+
+/// Lets the rollouts that one edit causes in several profiles share an entry. The timeline has the
+/// totals.
+fn identify_rollout(entry: ReportEntry, pool: PlannedPool<'_>) -> ReportEntry {
+    let text = match pool.change.action {
+        NodeAction::Roll => "replaces the nodes of running Shoots",
+        NodeAction::InPlace => "drains and updates the nodes of running Shoots in place",
+        NodeAction::Unknown => "may replace the nodes of running Shoots",
+        NodeAction::Create | NodeAction::Delete | NodeAction::None => return entry,
+    };
+    ReportEntry {
+        edits: vec![EditKey::for_rollout(pool)],
+        subject: pool.shoot.changed_profile.map(EntrySubject::new),
+        merged_text: Some(text.to_owned()),
+        ..entry
     }
 }

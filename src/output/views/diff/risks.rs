@@ -3,10 +3,11 @@
 use std::collections::HashSet;
 
 use super::context::{ReportContext, object_finding};
+use super::entry::EntrySubject;
 use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
-use super::{ReportEntry, ReportFinding};
+use super::{EntryDetail, ReportEntry, ReportFinding};
 use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
@@ -15,7 +16,7 @@ use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::ops::assessment::{
-    AssessedItem, AssessedRisk, Category, CauseId, ItemContent, RiskDecision, RiskEffect,
+    AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
     unite_pools,
 };
 use crate::ops::diff::ComparedObject;
@@ -34,7 +35,9 @@ enum GroupKey<'a> {
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let risks = (context.assessment.items.iter()).filter_map(|item| match &item.content {
-        ItemContent::Risk(risk) => Some(((item.category, risk.cause), (risk, item.fails))),
+        ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
+            Some(((item.category, risk.cause), (risk, item.fails)))
+        }
         _ => None,
     });
     let causes = group_by_key(risks)
@@ -68,7 +71,7 @@ pub(super) fn build_finding<'a>(
     risk: &AssessedRisk<'a>,
 ) -> ReportFinding {
     let entry = describe_risks(context, item.category, &[risk]);
-    let message = format!("{}; {}", entry.text, entry.details.join("; "));
+    let message = entry.message();
     // Only the new revision can be annotated.
     let effect = &risk.effects[0];
     let place = locate_effect(effect).or_else(|| risk.edit?.new);
@@ -90,13 +93,15 @@ fn describe_risks<'a>(
     effects.stable_sort_by_key(|effect| (effect.risk.kind, effect.risk.date));
     let title = object_title(&object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
+    entry.edits = collect_distinct(risks.iter().map(|risk| EditKey::for_risk(risk)));
+    entry.subject = Some(EntrySubject::new(object.item));
     let Some(&first) = effects.first() else {
         return entry;
     };
     entry.text.clone_from(&first.risk.effect);
     entry.location = context.location(locate_effect(first));
     entry.add_detail("when", describe_date(first));
-    entry.add_detail("regions", list_regions(first, &effects, context.expand));
+    entry.add_regions(list_regions(first, &effects), context.expand);
     add_explanation(context, &mut entry, first, risks);
     let further = effects
         .iter()
@@ -128,8 +133,8 @@ fn describe_risks<'a>(
     }
     let kinds = group_by_key(risks.iter().map(|risk| (risk.kind, ()))).into_iter();
     let kinds = kinds.map(|(kind, risks)| match risks.len() {
-        1 => kind.code().to_owned(),
-        count => format!("{} ({count})", kind.code()),
+        count @ 2.. if context.expand => format!("{} ({count})", kind.code()),
+        _ => kind.code().to_owned(),
     });
     entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
     let reasons = collect_distinct(
@@ -156,11 +161,7 @@ fn describe_date(effect: &RiskEffect<'_>) -> Option<String> {
 }
 
 /// Lists the regions of the effects that are like `first`, if they depend on the region.
-fn list_regions(
-    first: &RiskEffect<'_>,
-    effects: &[&RiskEffect<'_>],
-    expand: bool,
-) -> Option<String> {
+fn list_regions(first: &RiskEffect<'_>, effects: &[&RiskEffect<'_>]) -> Vec<String> {
     let kind = first.risk.kind;
     let lacks_image = |change: &&Change<'_>| change.missing().is_some();
     let is_regional = first.changes.iter().any(lacks_image)
@@ -174,7 +175,7 @@ fn list_regions(
     let pools = alike.flat_map(|effect| &effect.risk.pools);
     let mut regions = collect_distinct(pools.map(|pool| pool.region));
     regions.stable_sort_by(|first, second| compare_naturally(first, second));
-    (!regions.is_empty()).then(|| name_list(&regions, "region", expand))
+    regions.into_iter().map(str::to_owned).collect()
 }
 
 /// Describes the changes that name machine types or provider images, which the risks do not.
@@ -224,13 +225,16 @@ fn add_explanation<'a>(
         return;
     }
     let edit = CombinedChange::new(&edits);
-    let mut cause = ChangeDescription::new(object, &edit, context.expand).text();
+    let mut cause = EntryDetail {
+        label: "cause",
+        ..EntryDetail::from(ChangeDescription::new(object, &edit, context.expand).text())
+    };
     match context.location(edit.change.new.or(edit.change.old)) {
-        location if location.is_empty() || location == entry.location => {}
+        location if location == entry.location => {}
         location if entry.location.is_empty() => entry.location = location,
-        location => cause += &format!(" ({location})"),
+        location => cause.location = location,
     }
-    entry.add_detail("cause", Some(cause));
+    entry.details.push(cause);
 }
 
 /// Lists few effects in full, and otherwise one for each kind of risk other than `first`.

@@ -1,14 +1,15 @@
 //! Describes the changes that are not risks. Those that repeat each other share an entry.
 
 use super::context::ReportContext;
+use super::entry::EntrySubject;
 use super::impacts::ChangeDescription;
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
-use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
+use crate::analysis::impact::{Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::ops::assessment::{Category, ItemContent, unite_pools};
-use crate::ops::diff::ComparedObject;
+use crate::ops::assessment::{Category, EditKey, ItemContent, unite_pools};
+use crate::ops::diff::{ChangeState, ComparedObject};
 
 /// Equal for the changes of an object that can share an entry.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,6 +26,12 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let ItemContent::Change(object, change) = item.content else {
             return None;
         };
+        if !context.expand
+            && item.category == Category::Routine
+            && is_detail(context, object, change)
+        {
+            return None;
+        }
         let key = match (SiblingKey::new(change), change.kind()) {
             _ if context.expand || object.is_shoot() => GroupKey::Alone(index),
             (Some(key), _) => GroupKey::Siblings(key),
@@ -54,6 +61,24 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         }
     }
     entries
+}
+
+/// Whether the timeline or a parent profile states a change, or it only names the provider image
+/// that a Shoot's edit selects.
+fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    match change.kind() {
+        ImpactKind::Maintenance => {
+            matches!(change.after, Some(ChangeValue::Target(_))) && change.missing().is_none()
+        }
+        ImpactKind::Artifact => object.is_shoot(),
+        ImpactKind::Default if object.state == ChangeState::Same => {
+            let objects = context.assessment.comparison.objects();
+            let parents = objects.take_while(|parent| parent.state != ChangeState::Same);
+            let mut changes = parents.flat_map(|parent| &parent.details.changes);
+            changes.any(|other| other.kind() == ImpactKind::Default && other.after == change.after)
+        }
+        _ => false,
+    }
 }
 
 /// Whether the default version of an image changes exactly as the default image does.
@@ -90,6 +115,11 @@ pub(super) fn describe_changes<'a>(
     let title = messages::object_title(&object, context.sources);
     let mut entry = ReportEntry {
         location: context.location(change.new.or(change.old)),
+        edits: changes
+            .iter()
+            .map(|change| EditKey::for_change(object, change))
+            .collect(),
+        subject: Some(EntrySubject::new(object.item)),
         ..ReportEntry::new(category, title, description.text())
     };
     if category == Category::Routine {
@@ -104,7 +134,22 @@ pub(super) fn describe_changes<'a>(
     let is_relabeled = keeps_provider_images(object, change);
     let unchanged = is_relabeled.then(|| "the provider images stay the same".to_owned());
     entry.add_detail("effect", description.effect().or(unchanged));
-    entry.add_detail("cause", description.cause());
+    // The edit that moves a default is usually the entry above it.
+    let is_version_edit = |other: &Change<'_>| {
+        matches!(
+            other.kind(),
+            ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification
+        ) && other.list() == Some(ImpactEntryKind::ImageVersion)
+    };
+    if category == Category::Routine
+        && !context.expand
+        && change.kind() == ImpactKind::Default
+        && object.details.changes.iter().any(is_version_edit)
+    {
+        entry.location.clear();
+    } else {
+        entry.add_detail("cause", description.cause());
+    }
     if !object.is_shoot() && !object.is_removed_in_use() {
         let risks = &context.assessment.risks;
         let lists: Vec<Vec<_>> = (changes.iter())

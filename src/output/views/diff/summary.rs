@@ -2,12 +2,14 @@
 
 use std::collections::HashSet;
 
-use super::{describe_gaps, messages, nodes};
+use super::{describe_gaps, describe_maintenance, messages, nodes};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, Category, ItemContent, SideEffect, Summary, Verdict};
+use crate::ops::assessment::{
+    AssessedItem, Assessment, Category, ItemContent, SideEffect, Summary, Verdict,
+};
 use crate::ops::diff::{ChangeState, ChangedObject};
 use crate::output::findings::format_counts;
 
@@ -91,7 +93,10 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     if !effects.is_empty() {
         headline += &format!(", but it {}", join_with_and(&effects));
     }
-    let accepted = summary.count(Category::Accepted);
+    headline.extend(describe_maintenance(&summary.timeline).map(|clause| format!("; {clause}")));
+    let is_scheduled = |item: &&AssessedItem<'_>| matches!(&item.content, ItemContent::Risk(risk) if risk.is_scheduled());
+    let scheduled = assessment.items.iter().filter(is_scheduled).count();
+    let accepted = summary.count(Category::Accepted) - scheduled;
     if accepted > 0 {
         headline += &format!("; the policy accepts {}", pluralize(accepted, "risk"));
     }

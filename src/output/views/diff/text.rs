@@ -3,7 +3,10 @@
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
 use crate::base::sort::StableSort as _;
 use crate::ops::assessment::Category;
-use crate::output::{Color, Document, ListMarker, StyledText, TextStyle};
+use crate::output::{
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, StyledText, TableCell,
+    TextStyle,
+};
 
 impl ChangeReport {
     /// Renders the report. `--quiet` drops the verdict and the totals.
@@ -13,10 +16,11 @@ impl ChangeReport {
         out.remark(|out| {
             let headline = format!("{} {}", self.status.symbol(), self.headline);
             out.line([StyledText::new(headline, status_style(self.status).bold())]);
-            if !sections.is_empty() {
+            if !sections.is_empty() || !self.timeline.rows.is_empty() {
                 out.blank();
             }
         });
+        self.write_timeline(&mut out);
         for (section, entries) in sections {
             write_section(section, &entries, extent.max_impacts, &mut out);
         }
@@ -30,6 +34,27 @@ impl ChangeReport {
             out.remark(|out| out.line([line.as_str()]));
         }
         out
+    }
+
+    fn write_timeline(&self, out: &mut Document) {
+        if self.timeline.rows.is_empty() {
+            return;
+        }
+        let header = self.timeline.header();
+        let header = header.map(|heading| TableCell::new(heading, TextStyle::DIMMED));
+        let mut table = DocumentTable {
+            indent: 2,
+            padding: (0, 2),
+            ..DocumentTable::new(header, ColumnWidths::Natural)
+        };
+        for row in &self.timeline.rows {
+            let what = TableCell::lines(&row.lines, TextStyle::PLAIN);
+            let shoots = row.shoots.iter().map(TableCell::from);
+            table.row([TableCell::from(&row.when), what].into_iter().chain(shoots));
+        }
+        out.line([StyledText::new(self.timeline.heading(), TextStyle::BOLD)]);
+        out.push(DocumentBlock::Table(table));
+        out.blank();
     }
 }
 

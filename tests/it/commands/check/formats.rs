@@ -136,30 +136,20 @@ fn assert_same_annotations(findings: &[Value], read: &dyn Fn(&str) -> String, co
     );
 }
 
-/// Compares the headline and the entries of an expanded report with the findings.
-fn assert_same_report(findings: &[Value], report: &str, context: &str) {
+/// Compares the headline and the entries of an expanded report with the JSON output.
+fn assert_same_report(json: &Value, report: &str, context: &str) {
+    let findings = json["findings"].as_array().unwrap();
     let report = report.split_whitespace().collect::<Vec<_>>().join(" ");
-    let failing = |category| {
-        let is_failing =
-            |finding: &&Value| finding["category"] == category && finding["fails"] == true;
-        findings.iter().filter(is_failing).count()
-    };
-    let headline = Regex::new(concat!(
-        r"Failed: (?:(\d+) errors?(?:,| and)? ?)?",
-        r"(?:(\d+) risks? to \d+ running Shoots?(?: and )?)?(?:(\d+) item)?"
-    ))
-    .unwrap();
-    let counts = headline.captures(&report).map_or([0; 3], |finding| {
-        [1, 2, 3].map(|group| {
-            finding
-                .get(group)
-                .map_or(0, |count| count.as_str().parse().unwrap())
-        })
-    });
-    assert_eq!(
-        counts,
-        ["error", "risk", "unknown"].map(failing),
+    let letters = |text: &str| text.replace(|c: char| !c.is_alphanumeric(), "");
+    let headline = text(&json["headline"]);
+    assert!(
+        letters(&report).contains(&letters(&headline)),
         "{context}\n{report}"
+    );
+    assert_eq!(
+        headline.starts_with("Failed: "),
+        findings.iter().any(|finding| finding["fails"] == true),
+        "{context}"
     );
 
     let mut names = Vec::new();
@@ -230,7 +220,7 @@ fn formats_and_commands_agree() {
             read("markdown"),
             page_text(&read("html")),
         ] {
-            assert_same_report(findings, &report, &context);
+            assert_same_report(&json, &report, &context);
         }
 
         let diff = dir.run(&["diff", "--git", "main", "-f", "json"]);

@@ -7,6 +7,7 @@ mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;
+mod quarter;
 #[cfg(unix)]
 mod renderers;
 mod sources;

@@ -9,7 +9,7 @@ use std::collections::HashSet;
 use super::context::{ReportContext, object_finding};
 use super::messages::object_name;
 use super::risks::describe_acceptance;
-use super::{EntryMarker, ReportEntry, ReportFinding};
+use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::finding::Finding;
@@ -58,9 +58,7 @@ pub(super) fn risk_finding(
 
 impl NodeEntry<'_> {
     fn into_finding(self, code: &'static str) -> Finding {
-        let mut parts = vec![self.entry.text];
-        parts.extend(self.entry.details);
-        let message = parts.join("; ");
+        let message = self.entry.message();
         Finding {
             anchor: self.anchor,
             ..object_finding(code, self.object, Some(self.place), message)
@@ -232,7 +230,7 @@ fn describe_fleet<'a>(
 fn list_causes<'a>(
     context: ReportContext<'_>,
     causes: impl Iterator<Item = (&'a NodeCause, PlannedPool<'a>)>,
-) -> Vec<String> {
+) -> Vec<EntryDetail> {
     let mut seen = HashSet::new();
     let causes: Vec<_> = causes
         .filter(|(cause, _)| seen.insert((&cause.field, &cause.kind)))
@@ -241,16 +239,15 @@ fn list_causes<'a>(
         count if context.expand || count <= MAX_CAUSES + 1 => count,
         _ => MAX_CAUSES,
     };
-    let describe = |(cause, pool): &(&NodeCause, PlannedPool<'_>)| {
-        let location = context.sources.place_of(cause.place);
-        format!("cause: {} ({location})", describe_cause(cause, *pool))
+    let describe = |(cause, pool): &(&NodeCause, PlannedPool<'_>)| EntryDetail {
+        label: "cause",
+        text: describe_cause(cause, *pool),
+        location: context.sources.place_of(cause.place),
     };
-    let mut lines: Vec<String> = causes[..shown].iter().map(describe).collect();
+    let mut lines: Vec<EntryDetail> = causes[..shown].iter().map(describe).collect();
     if shown < causes.len() {
-        lines.push(format!(
-            "and {} more causes (use --expand)",
-            causes.len() - shown
-        ));
+        let omitted = causes.len() - shown;
+        lines.push(format!("and {omitted} more causes (use --expand)").into());
     }
     lines
 }

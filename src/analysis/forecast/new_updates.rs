@@ -1,0 +1,135 @@
+//! Finds the updates that a change adds to a Shoot's forecast.
+
+use super::harm::{Harm, Regression};
+use super::regressions::ForecastComparison;
+use super::steps::{Component, UpdateStep};
+use super::{Forecast, Forecaster};
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::{Cluster, UpdateCause};
+use crate::gardener::shoot::ImageVersion;
+
+/// What consecutive windows do to one version of a Shoot.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ScheduledUpdate<'a> {
+    pub component: Component,
+    /// The lifecycle date after which it happens. `None` means in the next windows.
+    pub date: Option<Time>,
+    pub from: ImageVersion<'a>,
+    pub to: &'a str,
+    pub is_forced: bool,
+    /// The Kubernetes minor version that a minor upgrade reaches.
+    minor: Option<(u64, u64)>,
+}
+
+impl ScheduledUpdate<'_> {
+    /// Whether nodes are drained. A Kubernetes patch only restarts kubelet.
+    pub(crate) fn drains_nodes(self) -> bool {
+        matches!(self.component, Component::Image(_)) || self.minor.is_some()
+    }
+
+    /// Whether the old forecast has this update too. A later one may get a newer target, or be
+    /// postponed, without being new.
+    fn is_covered_by(self, old: Self) -> bool {
+        match self.date {
+            None => old.date.is_none() && old.to == self.to,
+            Some(_) if self.minor.is_some() => old.date <= self.date && old.minor >= self.minor,
+            Some(_) => {
+                old.date == self.date
+                    || old.date < self.date && (old.from == self.from || old.to == self.to)
+            }
+        }
+    }
+}
+
+impl<'a> Forecast<'a> {
+    /// The successful updates of a version, one for each date.
+    fn list_updates(&self, component: Component) -> Vec<ScheduledUpdate<'a>> {
+        let mut updates: Vec<ScheduledUpdate<'a>> = Vec::new();
+        for step in self.list_steps(component) {
+            let Some(to) = step.target().filter(|_| !step.fails()) else {
+                continue;
+            };
+            let date = step.window.simulated.date;
+            match updates.last_mut().filter(|last| last.date == date) {
+                Some(last) => {
+                    last.to = to;
+                    last.is_forced |= step.is_forced();
+                    last.minor = step.reached_minor().or(last.minor);
+                }
+                None => updates.push(ScheduledUpdate {
+                    component,
+                    date,
+                    from: step.from,
+                    to,
+                    is_forced: step.is_forced(),
+                    minor: step.reached_minor(),
+                }),
+            }
+        }
+        updates
+    }
+}
+
+impl<'a> ForecastComparison<'_, 'a> {
+    /// Every forced upgrade among `regressions` is included.
+    pub(super) fn find_new_updates(
+        &self,
+        regressions: &[Regression<'a>],
+    ) -> Vec<ScheduledUpdate<'a>> {
+        let is_regression = |update: ScheduledUpdate<'a>| {
+            regressions.iter().any(|regression| {
+                matches!(
+                    regression.harm,
+                    Harm::ForcedUpgrade(forced) | Harm::ConsecutiveUpgrades(forced, _)
+                        if forced.component == update.component && regression.date == update.date
+                )
+            })
+        };
+        let mut updates = Vec::new();
+        for component in Component::list(&self.new.cluster) {
+            let Some(previous) = self.find_previous(component) else {
+                continue;
+            };
+            let known = self.old.list_updates(previous);
+            let mut scheduled = self.new.list_updates(component);
+            scheduled.retain(|&update| {
+                is_regression(update) || !known.iter().any(|old| update.is_covered_by(*old))
+            });
+            updates.extend(scheduled);
+        }
+        updates
+    }
+
+    /// Whether both revisions plan the same update for the next window.
+    pub(super) fn shares_next_update(&self) -> bool {
+        Component::list(&self.new.cluster).any(|component| {
+            let find_next = |forecast: &Forecast<'a>, component| {
+                let updates = forecast.list_updates(component);
+                let next = updates.first().filter(|update| update.date.is_none());
+                next.map(|update| update.to)
+            };
+            find_next(self.new, component).is_some_and(|target| {
+                let previous = self.find_previous(component);
+                previous.and_then(|previous| find_next(self.old, previous)) == Some(target)
+            })
+        })
+    }
+}
+
+impl<'a> Forecaster<'_, 'a> {
+    /// The version that the window after `date` forces a cluster to, without admission.
+    pub(crate) fn find_forced_target(
+        &self,
+        cluster: Cluster<'a>,
+        component: Component,
+        date: Option<Time>,
+    ) -> Option<&'a str> {
+        let window = super::ForecastWindow {
+            simulated: self.plan_window(cluster, date),
+            rejections: Vec::new(),
+        };
+        let step = UpdateStep::find(&window, component)?;
+        step.target()
+            .filter(|_| step.outcome.cause().is_some_and(UpdateCause::forces))
+    }
+}

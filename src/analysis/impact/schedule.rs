@@ -1,0 +1,57 @@
+//! The maintenance updates that a change schedules, with the nodes that they drain.
+
+use super::AffectedPool;
+use crate::analysis::forecast::{Component, ScheduledUpdate};
+use crate::analysis::landscape::DecodedObject;
+use crate::base::model::shoot::Shoot;
+use crate::gardener::nodes::{NodeRange, PoolState, is_hibernated};
+
+/// An update of one Shoot that the old revision does not have.
+#[derive(Clone, Debug)]
+pub(crate) struct ShootUpdate<'a> {
+    pub update: ScheduledUpdate<'a>,
+    pub shoot: AffectedPool<'a>,
+    pub is_hibernated: bool,
+    /// Empty if the update drains no nodes, or the Shoot is hibernated.
+    pub drained: Vec<DrainedPool>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct DrainedPool {
+    pub nodes: NodeRange,
+    pub is_in_place: bool,
+}
+
+/// `shoot` is the defaulted form of `item`.
+pub(super) fn locate_updates<'a>(
+    updates: Vec<ScheduledUpdate<'a>>,
+    item: &'a DecodedObject<'a>,
+    shoot: &Shoot<'a>,
+) -> Vec<ShootUpdate<'a>> {
+    if updates.is_empty() {
+        return Vec::new();
+    }
+    let (pools, is_hibernated) = (PoolState::read_all(shoot), is_hibernated(item.cursor()));
+    let locate = |update: ScheduledUpdate<'a>| {
+        let is_drained = |index: usize| match update.component {
+            _ if is_hibernated || !update.drains_nodes() => false,
+            Component::ControlPlane => shoot.workers[index].kubernetes_version().is_none(),
+            Component::Kubelet(pool) | Component::Image(pool) => pool == index,
+        };
+        let drained = pools
+            .iter()
+            .enumerate()
+            .filter(|(index, pool)| is_drained(*index) && pool.size.maximum > 0)
+            .map(|(_, pool)| DrainedPool {
+                nodes: pool.size,
+                is_in_place: pool.is_in_place(),
+            });
+        ShootUpdate {
+            update,
+            shoot: AffectedPool::whole(item),
+            is_hibernated,
+            drained: drained.collect(),
+        }
+    };
+    updates.into_iter().map(locate).collect()
+}

@@ -1,0 +1,225 @@
+//! What a change does to running Shoots, and when: the node plan and the forecasts as one list.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::impact::{AffectedPool, ShootUpdate};
+use crate::base::model::object::qualified_name;
+use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Place;
+use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming};
+use crate::ops::diff::{NodePlan, ShootEvent};
+
+/// The events of one or more landscapes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Timeline {
+    events: BTreeMap<(EventTime, EventKind), EventScope>,
+}
+
+/// When something happens, earliest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EventTime {
+    Planned(NodeTiming),
+    /// In the first maintenance window after a lifecycle date.
+    After(Time),
+}
+
+impl EventTime {
+    pub(crate) const NEXT_WINDOW: Self = Self::Planned(NodeTiming::MaintenanceWindow);
+}
+
+/// What happens, most disruptive first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EventKind {
+    DeleteShoot,
+    RemoveNodes,
+    ReplaceNodes,
+    UpdateNodesInPlace,
+    /// The provider may replace the nodes.
+    MayReplaceNodes,
+    Update(VersionUpdate),
+}
+
+/// An update by maintenance.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct VersionUpdate {
+    /// Empty for Kubernetes.
+    pub image: String,
+    pub to: String,
+    pub is_forced: bool,
+    pub drains_nodes: bool,
+}
+
+/// The Shoots that an event reaches.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EventScope {
+    /// The versions that an update starts from.
+    pub from: BTreeSet<String>,
+    pub shoots: BTreeMap<ShootId, ShootNodes>,
+}
+
+/// Identifies a Shoot across landscapes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ShootId {
+    pub landscape: Option<String>,
+    /// `namespace/name`
+    pub name: String,
+    /// Distinguishes Shoots of the same name if no landscapes are configured.
+    place: Place,
+}
+
+/// The nodes of one Shoot that an event drains.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ShootNodes {
+    /// The nodes that are replaced or removed.
+    pub replaced: NodeRange,
+    pub updated_in_place: NodeRange,
+    pub is_hibernated: bool,
+}
+
+/// One row of the timeline.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TimelineEvent<'t> {
+    pub time: EventTime,
+    pub kind: &'t EventKind,
+    pub scope: &'t EventScope,
+}
+
+impl ShootId {
+    pub(super) fn new(landscape: Option<&str>, shoot: &AffectedPool<'_>) -> Self {
+        Self {
+            landscape: landscape.map(str::to_owned),
+            name: qualified_name(shoot.namespace, shoot.shoot),
+            place: shoot.at,
+        }
+    }
+}
+
+impl ShootNodes {
+    fn add(&mut self, nodes: NodeRange, is_in_place: bool) {
+        if is_in_place {
+            self.updated_in_place += nodes;
+        } else {
+            self.replaced += nodes;
+        }
+    }
+
+    pub(crate) fn is_drained(self) -> bool {
+        self.replaced.maximum > 0 || self.updated_in_place.maximum > 0
+    }
+}
+
+impl TimelineEvent<'_> {
+    pub(crate) fn update(&self) -> Option<&VersionUpdate> {
+        match self.kind {
+            EventKind::Update(update) => Some(update),
+            _ => None,
+        }
+    }
+
+    /// The sum over all Shoots.
+    pub(crate) fn nodes(self) -> ShootNodes {
+        let mut total = ShootNodes::default();
+        for nodes in self.scope.shoots.values() {
+            total.replaced += nodes.replaced;
+            total.updated_in_place += nodes.updated_in_place;
+        }
+        total
+    }
+
+    /// An automatic update that drains no nodes is what the Shoot's owner asked for.
+    fn is_disturbing(self) -> bool {
+        self.update()
+            .is_none_or(|update| update.is_forced || self.nodes().is_drained())
+    }
+}
+
+impl Timeline {
+    pub(super) fn add_updates(&mut self, landscape: Option<&str>, updates: &[&ShootUpdate<'_>]) {
+        for located in updates {
+            let update = located.update;
+            let (image, from) = update.from;
+            let time = update.date.map_or(EventTime::NEXT_WINDOW, EventTime::After);
+            let kind = EventKind::Update(VersionUpdate {
+                image: image.to_owned(),
+                to: update.to.to_owned(),
+                is_forced: update.is_forced,
+                drains_nodes: update.drains_nodes(),
+            });
+            let scope = self.events.entry((time, kind)).or_default();
+            scope.from.insert(from.to_owned());
+            let shoot = ShootId::new(landscape, &located.shoot);
+            let nodes = scope.shoots.entry(shoot).or_default();
+            nodes.is_hibernated = located.is_hibernated;
+            for pool in &located.drained {
+                nodes.add(pool.nodes, pool.is_in_place);
+            }
+        }
+    }
+
+    pub(super) fn add_node_plan(&mut self, landscape: Option<&str>, plan: &NodePlan<'_>) {
+        for shoot in &plan.shoots {
+            let id = ShootId::new(landscape, &AffectedPool::whole(shoot.item));
+            let mut add = |timing, kind: EventKind, nodes| {
+                let is_in_place = kind == EventKind::UpdateNodesInPlace;
+                let scope = self.events.entry((EventTime::Planned(timing), kind));
+                let total = scope.or_default().shoots.entry(id.clone()).or_default();
+                total.add(nodes, is_in_place);
+            };
+            if matches!(shoot.event, ShootEvent::Deleted { .. }) {
+                let nodes = shoot.pools.iter().map(|pool| pool.removed_nodes()).sum();
+                add(NodeTiming::Immediate, EventKind::DeleteShoot, nodes);
+                continue;
+            }
+            for pool in &shoot.pools {
+                let removed = pool.removed_nodes();
+                if removed.maximum > 0 {
+                    let timing = pool.size_causes().map(|cause| cause.timing).min();
+                    add(
+                        timing.unwrap_or(pool.timing),
+                        EventKind::RemoveNodes,
+                        removed,
+                    );
+                }
+                let kind = match pool.action {
+                    _ if pool.nodes.maximum == 0 => continue,
+                    NodeAction::Roll => EventKind::ReplaceNodes,
+                    NodeAction::InPlace => EventKind::UpdateNodesInPlace,
+                    NodeAction::Unknown => EventKind::MayReplaceNodes,
+                    NodeAction::Create | NodeAction::Delete | NodeAction::None => continue,
+                };
+                let timing = pool.action_causes().map(|cause| cause.timing).min();
+                add(timing.unwrap_or(pool.timing), kind, pool.nodes);
+            }
+        }
+    }
+
+    /// Adds the events of another landscape.
+    pub(super) fn merge(&mut self, other: &Self) {
+        for (key, added) in &other.events {
+            let scope = self.events.entry(key.clone()).or_default();
+            scope.from.extend(added.from.iter().cloned());
+            scope.shoots.extend(added.shoots.clone());
+        }
+    }
+
+    /// Ordered by time, and then by the number of Shoots.
+    pub(crate) fn events(&self) -> Vec<TimelineEvent<'_>> {
+        let events = self.events.iter();
+        let mut events: Vec<_> = events
+            .map(|((time, kind), scope)| TimelineEvent {
+                time: *time,
+                kind,
+                scope,
+            })
+            .collect();
+        events.stable_sort_by_key(|event| (event.time, Reverse(event.scope.shoots.len())));
+        events
+    }
+
+    /// Whether an event drains nodes, or is an upgrade that the Shoot's owner did not ask for.
+    pub(crate) fn is_disturbing(&self) -> bool {
+        self.events().into_iter().any(TimelineEvent::is_disturbing)
+    }
+}

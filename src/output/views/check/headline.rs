@@ -1,0 +1,152 @@
+//! The first line of `cpcap check`, which names the most important consequence of a change.
+
+use crate::analysis::messages::{join_with_and, pluralize};
+use crate::base::config::risk::RiskKind;
+use crate::base::coverage::CoverageGap;
+use crate::ops::assessment::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
+use crate::output::views::diff::{
+    EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
+    describe_maintenance, name_shoots,
+};
+
+/// The result of a check in one or more landscapes.
+#[derive(Clone, Copy)]
+pub(crate) struct CheckOutcome<'a> {
+    pub summary: &'a Summary,
+    pub failures: &'a Failures,
+    /// The merged entries of its report.
+    pub entries: &'a [ReportEntry],
+}
+
+impl CheckOutcome<'_> {
+    /// A check has three results. A gap that the policy allows is a reason to look, like any other.
+    pub(crate) fn status(self) -> ReportStatus {
+        match self.summary.verdict() {
+            Verdict::Passed(_) => ReportStatus::Passed,
+            Verdict::Risky | Verdict::Unknown => ReportStatus::Risky,
+            Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => ReportStatus::Failed,
+        }
+    }
+
+    /// Continues one of the two beginnings with the reason.
+    pub(crate) fn describe(self, passed: &str, failed: &str) -> String {
+        match self.status() {
+            ReportStatus::Failed => format!("{failed}: {}", self.describe_failure()),
+            _ => self.describe_pass(passed),
+        }
+    }
+
+    fn describe_failure(self) -> String {
+        let unknown = describe_gaps(self.summary, |gap| gap.fails);
+        let Some((kind, scope)) = self.failures.most_important() else {
+            return format!("the result is unknown, because {}", join_with_and(&unknown));
+        };
+        let entries = self.entries.iter();
+        let problems = entries.filter(|entry| entry.marker == EntryMarker::Failure);
+        let clause = describe_consequence(kind, scope);
+        match problems.count() + unknown.len() {
+            0 | 1 => clause,
+            count => format!("{clause} ({count} problems in all)"),
+        }
+    }
+
+    fn describe_pass(self, lead: &str) -> String {
+        let summary = self.summary;
+        let effects = describe_effects(summary);
+        let mut clauses = Vec::new();
+        if summary.count(Category::Blocker) > 0 {
+            clauses.push("an existing error blocks the deployment".to_owned());
+        }
+        if !effects.is_empty() {
+            clauses.push(format!("the change {}", join_with_and(&effects)));
+        }
+        clauses.extend(describe_maintenance(&summary.timeline));
+        clauses.extend(describe_gaps(summary, |gap| {
+            // The effects already say that the change may harm Shoots that are not in the input.
+            !(gap.kind == CoverageGap::NoShoots && summary.may_harm_others)
+        }));
+        let entries = self.entries.iter();
+        let lead = match entries
+            .filter(|entry| entry.section == Category::Accepted)
+            .count()
+        {
+            0 => lead.to_owned(),
+            count => format!("{lead} with {}", pluralize(count, "accepted risk")),
+        };
+        if !clauses.is_empty() {
+            return format!("{lead}: {}", clauses.join("; "));
+        }
+        let reason = match self.status() {
+            ReportStatus::Passed if summary.changed_objects == 0 => "no Gardener object changed",
+            ReportStatus::Passed if summary.lacks_shoots => {
+                "no new errors; there were no Shoots to check"
+            }
+            ReportStatus::Passed => "no new errors, and no Shoot in the input is disturbed",
+            _ => return lead,
+        };
+        format!("{lead}: {reason}")
+    }
+}
+
+fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
+    let shoots = name_shoots(&scope.shoots);
+    let objects = match (scope.objects.first(), scope.objects.last()) {
+        (Some((kind, name)), _) if scope.objects.len() == 1 => format!("{kind} {name}"),
+        (Some((kind, _)), Some((last, _))) => pluralize(
+            scope.objects.len(),
+            if kind == last { kind } else { "object" },
+        ),
+        _ => "the input".to_owned(),
+    };
+    match kind {
+        FailureKind::RemovedInUse(name) => {
+            let entry = describe_entry(&name.entry(), 1);
+            format!("{entry} is removed, but still used by {shoots}")
+        }
+        FailureKind::Rejected => format!("the API server would reject {objects}"),
+        FailureKind::DeletedInUse => format!("the change deletes {objects} while still in use"),
+        FailureKind::NewError => format!("the change adds an error to {objects}"),
+        FailureKind::Risk(kind) => {
+            let date = scope.first_date();
+            let date = date.map(|date| format!(" after {}", date.date()));
+            describe_risk(*kind, scope, &shoots) + &date.unwrap_or_default()
+        }
+    }
+}
+
+fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
+    match kind {
+        RiskKind::UpdatesBlocked => format!("{shoots} can no longer be updated"),
+        RiskKind::Unavailable => {
+            let entries = match scope.entries.first() {
+                Some(name) if scope.entries.len() == 1 => describe_entry(&name.entry(), 1),
+                _ => "profile entries".to_owned(),
+            };
+            format!("{entries} would become unavailable to {shoots}")
+        }
+        RiskKind::NoArtifact => format!("{shoots} would have no provider image"),
+        RiskKind::WrongArchitecture => {
+            format!("{shoots} would get an image for another architecture")
+        }
+        RiskKind::MaintenanceFails => format!("maintenance would fail for {shoots}"),
+        RiskKind::NoUpgradePath => format!("{shoots} would have no upgrade path"),
+        RiskKind::ConsecutiveUpgrades => {
+            format!("{shoots} would get two forced minor upgrades in a row")
+        }
+        RiskKind::ForcedUpgrade => format!("{shoots} would be upgraded without enough notice"),
+        RiskKind::VariantChanged => format!("{shoots} would get an image for other hardware"),
+        RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
+        RiskKind::ArtifactChanged => {
+            format!("{shoots} would get a different provider image for the same version")
+        }
+        RiskKind::ShootRenamed => format!("a rename would delete {shoots}"),
+        RiskKind::PoolRenamed => {
+            format!("all nodes of a pool in {shoots} would be drained at once")
+        }
+        RiskKind::ZoneShrinks => format!("a zone of {shoots} would lose running nodes"),
+        RiskKind::ProfileRollout => {
+            format!("the nodes of {shoots} would be drained outside maintenance")
+        }
+        RiskKind::NodesReplaced => format!("draining the nodes of {shoots} needs approval"),
+    }
+}

@@ -1,0 +1,265 @@
+//! Merges the entries that stand for the same edit in several objects or landscapes.
+
+use std::collections::{BTreeSet, HashMap};
+
+use super::affected::AffectedShoot;
+use super::entry::{AFFECTS, EntrySubject, REGIONS};
+use super::messages::{MAX_NAMES, name_list};
+use super::siblings::{MAX_UNGROUPED, collect_distinct};
+use super::{EntryDetail, EntryMarker, ReportEntry};
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::ops::assessment::{Category, EditKey};
+
+/// The details that are about the whole entry, and stay at its end.
+const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
+/// A merged entry takes further lines with one label only up to this number.
+const MAX_LINES_PER_LABEL: usize = 2;
+
+/// Lists each edit once, and adds the landscapes to the headings. `landscapes` are all that were
+/// checked.
+pub(crate) fn merge_entries(
+    entries: Vec<ReportEntry>,
+    landscapes: &[String],
+    expand: bool,
+) -> Vec<ReportEntry> {
+    let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
+        let position = (expand || entry.edits.is_empty()).then_some(index);
+        ((entry.section, entry.edits.clone(), position), entry)
+    });
+    let groups = group_by_key(keyed).into_iter();
+    let entries = groups.map(|(_, entries)| merge_group(entries, landscapes));
+    match expand {
+        true => entries.collect(),
+        false => condense_existing(drop_repetitions(entries.collect())),
+    }
+}
+
+/// Leaves out the edits that a problem names. The warnings at the location of a failure become one of
+/// its details.
+fn drop_repetitions(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
+    let problems = entries.iter().filter(|entry| is_problem(entry));
+    let named: BTreeSet<EditKey> = problems
+        .flat_map(|entry| &entry.edits)
+        .filter_map(EditKey::named_edit)
+        .collect();
+    entries.retain(|entry| {
+        let is_named = |key: &EditKey| key.named_edit().is_some_and(|edit| named.contains(&edit));
+        entry.section != Category::Routine
+            || entry.edits.is_empty()
+            || !entry.edits.iter().all(is_named)
+    });
+    let mut failures = HashMap::new();
+    for (index, entry) in entries.iter().enumerate() {
+        if entry.marker == EntryMarker::Failure && !entry.location.is_empty() {
+            failures.entry(entry.location.clone()).or_insert(index);
+        }
+    }
+    let find_failure = |entry: &ReportEntry| {
+        let is_single = entry.section == Category::Warning && entry.similar.is_empty();
+        failures.get(&entry.location).copied().filter(|_| is_single)
+    };
+    let rules = entries.iter().filter_map(|entry| {
+        let rule = entry.details.iter().find(|detail| detail.label == "rule")?;
+        Some((find_failure(entry)?, rule.text.clone()))
+    });
+    for (index, rules) in group_by_key(rules) {
+        let rules = collect_distinct(rules.into_iter()).join(", ");
+        entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
+    }
+    entries.retain(|entry| find_failure(entry).is_none());
+    entries
+}
+
+fn is_problem(entry: &ReportEntry) -> bool {
+    matches!(
+        entry.section,
+        Category::Error | Category::Risk | Category::Accepted
+    )
+}
+
+/// `entries` is not empty.
+fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEntry {
+    let heading = describe_scope(&entries, landscapes);
+    let spans_landscapes = (entries.iter()).any(|entry| entry.landscape != entries[0].landscape);
+    for entry in &mut entries {
+        for similar in &mut entry.similar {
+            similar.object = describe_scope(std::slice::from_ref(similar), landscapes);
+        }
+        for shoot in entry.affected.iter_mut().filter(|_| spans_landscapes) {
+            shoot.landscape.clone_from(&entry.landscape);
+        }
+    }
+    let others = entries.split_off(1);
+    let mut merged = entries.swap_remove(0);
+    merged.object = heading;
+    if !others.is_empty() {
+        absorb_entries(&mut merged, others);
+    }
+    merged
+}
+
+fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
+    let has_common_text = merged.merged_text.is_some();
+    if let Some(text) = merged.merged_text.take() {
+        merged.text = text;
+    }
+    let mut locations = vec![merged.location.clone()];
+    for other in others {
+        locations.push(other.location);
+        let effect = (!has_common_text && other.text != merged.text).then(|| EntryDetail {
+            label: "also",
+            ..EntryDetail::from(other.text)
+        });
+        for detail in effect.into_iter().chain(other.details) {
+            absorb_detail(&mut merged.details, detail);
+        }
+        merged.affected.extend(other.affected);
+        merged.regions.extend(other.regions);
+        merged.similar.extend(other.similar);
+    }
+    locations.retain(|location| !location.is_empty());
+    let mut locations = collect_distinct(locations.into_iter()).into_iter();
+    merged.location = locations.next().unwrap_or_default();
+    merged.other_locations = locations.collect();
+    merged.affected = unite_shoots(std::mem::take(&mut merged.affected));
+    merged.regions = collect_distinct(std::mem::take(&mut merged.regions).into_iter());
+    let regions = Some(name_list(&merged.regions, "region", false));
+    for (label, text) in [
+        (AFFECTS, merged.describe_affected(false)),
+        (REGIONS, regions),
+    ] {
+        let detail = merged
+            .details
+            .iter_mut()
+            .find(|detail| detail.label == label);
+        if let (Some(detail), Some(text)) = (detail, text) {
+            detail.text = text;
+        }
+    }
+}
+
+/// Adds a line that says something new. Related locations stay those of the first object.
+fn absorb_detail(details: &mut Vec<EntryDetail>, detail: EntryDetail) {
+    let limit = match detail.label {
+        "" => 0,
+        AFFECTS | REGIONS | "help" => 1,
+        _ => MAX_LINES_PER_LABEL,
+    };
+    let alike = || details.iter().filter(|known| known.label == detail.label);
+    if alike().count() >= limit || alike().any(|known| known.text == detail.text) {
+        return;
+    }
+    let last_alike = details
+        .iter()
+        .rposition(|known| known.label == detail.label);
+    let is_closing =
+        |known: &EntryDetail| CLOSING_LABELS.contains(&known.label) || known.label == AFFECTS;
+    let position = last_alike
+        .map(|position| position + 1)
+        .or_else(|| details.iter().position(is_closing));
+    details.insert(position.unwrap_or(details.len()), detail);
+}
+
+/// Lists each Shoot once, with the landscapes in order of first appearance.
+fn unite_shoots(shoots: Vec<AffectedShoot>) -> Vec<AffectedShoot> {
+    let (mut united, mut positions) = (Vec::<AffectedShoot>::new(), HashMap::new());
+    for shoot in shoots {
+        let key = (shoot.landscape.clone(), shoot.name.clone());
+        let position = *positions.entry(key).or_insert(united.len());
+        match united.get_mut(position) {
+            Some(known) => {
+                let pools = std::mem::take(&mut known.pools).into_iter();
+                known.pools = collect_distinct(pools.chain(shoot.pools));
+            }
+            None => united.push(shoot),
+        }
+    }
+    united
+}
+
+/// Returns `CloudProfiles aws and gcp, in live and canary; CloudProfile aws, in dev`.
+fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
+    let by_landscape = entries.iter().map(|entry| {
+        let is_named = landscapes.len() > 1 && !entry.is_about_file;
+        (entry.landscape.as_deref().filter(|_| is_named), entry)
+    });
+    // The Shoots of a problem already say in which landscapes it matters.
+    let all_objects = is_problem(&entries[0]).then(|| describe_objects(&Vec::from_iter(entries)));
+    let by_objects = group_by_key(by_landscape)
+        .into_iter()
+        .map(|(landscape, entries)| {
+            let objects = all_objects.clone();
+            (
+                objects.unwrap_or_else(|| describe_objects(&entries)),
+                landscape,
+            )
+        });
+    let scopes = group_by_key(by_objects)
+        .into_iter()
+        .map(|(objects, names)| {
+            let names: Vec<&str> = names.into_iter().flatten().collect();
+            let names = match names.len() {
+                0 => return objects,
+                count if count == landscapes.len() => "all landscapes".to_owned(),
+                _ => join_with_and(&names),
+            };
+            match objects.as_str() {
+                "" => format!("In {names}"),
+                objects => format!("{objects}, in {names}"),
+            }
+        });
+    scopes.collect::<Vec<_>>().join("; ")
+}
+
+fn describe_objects(entries: &[&ReportEntry]) -> String {
+    let headings = collect_distinct(entries.iter().map(|entry| &entry.object));
+    if let [heading] = headings[..] {
+        return heading.clone();
+    }
+    let subjects = collect_distinct(entries.iter().filter_map(|entry| entry.subject.as_ref()));
+    let subjects = subjects.into_iter();
+    let kinds = group_by_key(subjects.map(|EntrySubject { kind, name }| (kind, name)));
+    let kinds = kinds.iter().map(|(kind, names)| match names.len() {
+        1 => format!("{kind} {}", names[0]),
+        2..=MAX_NAMES => format!("{kind}s {}", join_with_and(names)),
+        _ => name_list(names, kind, false),
+    });
+    kinds.collect::<Vec<_>>().join(", ")
+}
+
+/// Reduces each problem that the change did not cause to one line, and many to one in all.
+fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
+    for section in [Category::Blocker, Category::Existing] {
+        let problems = entries.extract_if(.., |entry| entry.section == section);
+        let problems = problems.flat_map(|mut entry| {
+            let similar = std::mem::take(&mut entry.similar);
+            std::iter::once(entry).chain(similar)
+        });
+        let objects = group_by_key(problems.map(|entry| (entry.object.clone(), entry)));
+        if objects.len() > MAX_UNGROUPED {
+            let count = objects.iter().map(|(_, problems)| problems.len()).sum();
+            let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
+            let text = format!(
+                "{} in {first} and {others} (use --expand)",
+                pluralize(count, "error")
+            );
+            entries.push(ReportEntry::new(section, "", text));
+            continue;
+        }
+        entries.extend(objects.into_iter().map(|(object, problems)| {
+            let details = problems.iter().flat_map(|problem| &problem.details);
+            let rules = details.filter(|detail| detail.label == "rule");
+            let rules = collect_distinct(rules.map(|detail| &detail.text));
+            let text = match (object.as_str(), rules.as_slice()) {
+                ("", _) => problems[0].text.clone(),
+                (_, []) => format!("{object}: {}", problems[0].text),
+                (_, rules) => format!("{object}: {}", name_list(rules, "rule", false)),
+            };
+            ReportEntry {
+                location: problems[0].location.clone(),
+                ..ReportEntry::new(section, "", text)
+            }
+        }));
+    }
+    entries
+}
