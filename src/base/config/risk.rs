@@ -72,12 +72,27 @@ risk_kinds! {
     ArtifactChanged = 10, "artifactChanged",
         "A pool gets a different provider image, such as an AMI, for the same image version.",
         "Release the new provider image as a new version.";
+    ShootRemoved = 16, "shootRemoved",
+        "A Shoot is deleted. It is a risk only with `check.protect`.",
+        "Keep the manifest, or get the deletion approved and accept the risk for the Shoot.";
     ShootRenamed = 11, "shootRenamed",
         "A Shoot is renamed, which deletes its cluster and creates an empty one.",
         "Keep the name. To move to a new cluster, add it first and remove the old one in a later change.";
+    ShootHibernated = 18, "shootHibernated",
+        "A Shoot hibernates, now or by schedule. It is a risk only with `check.protect`.",
+        "Remove `hibernation` from the Shoot, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";
+    PoolRemoved = 17, "poolRemoved",
+        "A worker pool is removed or scaled to zero. It is a risk only with `check.protect` or `check.deny-node-replacement`.",
+        "Keep the pool, or get its removal approved and accept the risk. Helm values and merge patches replace `workers` as a whole, so they must list every pool.";
     PoolRenamed = 12, "poolRenamed",
-        "A worker pool is renamed, which drains all its nodes together instead of rolling them.",
+        "A worker pool is replaced by one with another name, which drains all its nodes together instead of rolling them.",
         "Keep the name, or add the new pool first and scale the old one down in later changes.";
+    ImageRollback = 19, "imageRollback",
+        "A manifest is behind maintenance, so applying it rolls nodes back to an older image version.",
+        "Set the version that the pool runs, or omit the version. To downgrade on purpose, do that first and lower the version in a later change.";
+    DeletionRejected = 20, "deletionRejected",
+        "A manifest is removed, but the API server rejects the deletion of the stored Shoot, which keeps running.",
+        "Add the annotation `confirmation.gardener.cloud/deletion: \"true\"` in an earlier change, and wait for any control plane migration to finish.";
     ZoneShrinks = 13, "zoneShrinks",
         "Added zones share a pool's bounds, so a zone loses running nodes although the bounds are not lowered.",
         "Raise `minimum` and `maximum` together with the number of zones.";
@@ -90,6 +105,14 @@ risk_kinds! {
 }
 
 impl RiskKind {
+    /// Whether the manifests ask for this effect, so that it is a risk only where the policy says so.
+    pub(crate) fn is_opt_in(self) -> bool {
+        matches!(
+            self,
+            Self::NodesReplaced | Self::ShootRemoved | Self::PoolRemoved | Self::ShootHibernated
+        )
+    }
+
     /// Returns the kind with this name.
     pub(crate) fn from_code(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|kind| kind.code() == name)

@@ -4,6 +4,7 @@
 pub mod canonical;
 pub mod cloudprofile;
 pub mod constraint;
+pub(crate) mod cron;
 pub mod cursor;
 pub mod duration;
 pub mod lifecycle;

@@ -220,12 +220,10 @@ fn find_rotation_step([old, new]: [Cursor<'_>; 2]) -> Option<(StoredDependency, 
         let mut steps = after
             .split(';')
             .filter_map(|operation| operation.trim().strip_prefix("rotate-"));
-        // A maintenance operation waits for a window, and none is assumed to run between revisions.
-        let is_immediate = !key.starts_with("maintenance.");
         let needs_phase = steps.any(|step| {
             step.ends_with("-complete")
                 || step.starts_with("rollout-workers")
-                || is_immediate && step.contains("-start") && before.contains(step)
+                || step.contains("-start") && before.contains(step)
         });
         needs_phase.then_some((StoredDependency::RotationPhase(key), after.span))
     })

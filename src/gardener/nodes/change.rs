@@ -111,6 +111,16 @@ impl ZoneChange {
     }
 }
 
+/// The zones whose shares of `maxSurge` and `maxUnavailable` are both 0. The machine controller
+/// then drains one node at a time without a surge node, although the pool does not allow that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SurgeShortfall {
+    /// Never empty.
+    pub zones: Vec<String>,
+    /// The lowest `maxSurge` that gives each of them a surge node.
+    pub sufficient_surge: usize,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct PoolChange {
     pub name: String,
@@ -124,6 +134,8 @@ pub(crate) struct PoolChange {
     /// The nodes that the action applies to.
     pub nodes: NodeRange,
     pub zones: Vec<ZoneChange>,
+    /// Set only if the nodes are replaced.
+    pub surge_shortfall: Option<SurgeShortfall>,
     /// Strongest first.
     pub causes: Vec<NodeCause>,
     pub timing: NodeTiming,
@@ -138,10 +150,6 @@ impl PoolChange {
     /// Whether anything but the pool's size changes.
     pub(crate) fn has_action(&self) -> bool {
         self.action != NodeAction::None || self.restarts_kubelet
-    }
-
-    pub(crate) fn is_resized(&self) -> bool {
-        self.size_causes().next().is_some()
     }
 
     pub(crate) fn removed_nodes(&self) -> NodeRange {

@@ -154,6 +154,7 @@ fn change_without_action(
         is_manual: false,
         nodes: pool.state.size,
         zones,
+        surge_shortfall: None,
         causes: Vec::new(),
         timing,
     }
@@ -235,8 +236,19 @@ fn update_pool<'a>(
     let action = NodeAction::for_effect(causes.first()?.effect, new.state.is_in_place());
     let affected = old.state.zones.iter();
     let affected = affected.filter(|(zone, _)| Some(*zone) != kept_zone);
+    // Only the zones that have old nodes are rolled.
+    let surge_shortfall = (action == NodeAction::Roll).then(|| {
+        let mut shortfall = new.state.surge_shortfall()?;
+        let rolled = affected.clone().filter(|(_, size)| size.maximum > 0);
+        let rolled: HashSet<&str> = rolled.map(|(zone, _)| *zone).collect();
+        shortfall
+            .zones
+            .retain(|zone| rolled.contains(zone.as_str()));
+        (!shortfall.zones.is_empty()).then_some(shortfall)
+    });
     let mut change = PoolChange {
         action,
+        surge_shortfall: surge_shortfall.flatten(),
         is_manual: action == NodeAction::InPlace
             && new.state.strategy == UpdateStrategy::ManualInPlace,
         nodes: match action {

@@ -6,14 +6,23 @@
 mod causes;
 mod change;
 mod compare;
+mod hibernation;
 mod operations;
 mod range;
+mod removal;
 mod state;
+mod surge;
 mod triggers;
 mod values;
 
-pub(crate) use change::{CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange};
+pub(crate) use change::{
+    CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, SurgeShortfall,
+};
 pub(crate) use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
+pub(crate) use hibernation::{Hibernation, HibernationKind, WakeUp, compare_hibernation};
 pub(crate) use operations::{list_maintenance_effects, requests_maintenance};
 pub(crate) use range::NodeRange;
+pub(crate) use removal::{
+    DeletionObstacle, PoolRemoval, find_deletion_obstacle, find_removed_pools,
+};
 pub(crate) use state::{PoolState, ProfileNodeSettings, ShootState, is_hibernated};

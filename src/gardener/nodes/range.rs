@@ -1,4 +1,4 @@
-//! The number of nodes that a pool can have.
+//! The number of nodes that a pool can have, and that a rollout may add or drain.
 
 use std::fmt;
 use std::iter::Sum;
@@ -7,6 +7,7 @@ use std::ops::AddAssign;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::model::cursor::IntOrString;
 use crate::base::model::shoot::Worker;
 
 /// The bounds of a node count.
@@ -77,5 +78,27 @@ impl Sum for NodeRange {
         let mut total = Self::default();
         ranges.for_each(|range| total += range);
         total
+    }
+}
+
+/// `maxSurge` or `maxUnavailable`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RolloutBudget {
+    /// Divided among the zones. The first zones get the remainder.
+    Nodes(u64),
+    /// Applies to each zone.
+    Percent(u64),
+}
+
+impl RolloutBudget {
+    pub(super) fn read(value: Option<IntOrString<'_>>, default: u64) -> Self {
+        match value {
+            None => Self::Nodes(default),
+            Some(IntOrString::Int(count)) => Self::Nodes(count.try_into().unwrap_or(0)),
+            // Text that is no percentage is rejected, or is a template whose value is unknown.
+            Some(IntOrString::String(text)) => {
+                Self::Percent(text.trim_end_matches('%').parse().unwrap_or(100))
+            }
+        }
     }
 }

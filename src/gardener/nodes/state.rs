@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::change::NodeEffect;
-use super::range::NodeRange;
+use super::range::{NodeRange, RolloutBudget};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
 use crate::base::model::version::Version;
@@ -21,6 +21,8 @@ pub(crate) struct PoolState<'a> {
     /// The pool's own Kubernetes version, or else that of the control plane.
     pub kubernetes: &'a str,
     pub strategy: UpdateStrategy,
+    pub max_surge: RolloutBudget,
+    pub max_unavailable: RolloutBudget,
     pub size: NodeRange,
     /// The size of each zone. An undivided pool has one zone with an empty name.
     pub zones: Vec<(&'a str, NodeRange)>,
@@ -51,6 +53,8 @@ impl<'a> PoolState<'a> {
             image_version: worker.image.and_then(|image| *image.version).unwrap_or(""),
             kubernetes: *own_version.unwrap_or(shoot.kubernetes_version),
             strategy: worker.strategy().unwrap_or(UpdateStrategy::AutoRolling),
+            max_surge: RolloutBudget::read(*worker.max_surge, 1),
+            max_unavailable: RolloutBudget::read(*worker.max_unavailable, 0),
             size,
             zones,
         }
@@ -116,12 +120,6 @@ impl<'a> ShootState<'a> {
 
     pub(crate) fn is_hibernated(&self) -> bool {
         is_hibernated(self.object)
-    }
-
-    /// Whether the API server would allow this Shoot to be deleted.
-    pub(crate) fn confirms_deletion(&self) -> bool {
-        let value = self.annotation("confirmation.gardener.cloud/deletion");
-        matches!(*value.string(), "true" | "True" | "TRUE" | "t" | "T" | "1")
     }
 
     pub(super) fn annotation(&self, key: &str) -> Cursor<'a> {

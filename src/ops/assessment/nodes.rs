@@ -4,10 +4,9 @@ use std::collections::{BTreeSet, HashSet};
 
 use super::{Assessment, Category, DeniedKind, ItemContent, RiskDecision};
 use crate::analysis::impact::{AffectedPool, Risk};
-use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::source::Place;
-use crate::ops::diff::{NodeRisk, PlannedPool, ShootEvent};
+use crate::ops::diff::{NodeRisk, PlannedRemoval, ShootEvent, ShootPlan};
 
 pub(crate) struct AssessedNodeRisk<'a> {
     pub risk: NodeRisk<'a>,
@@ -19,27 +18,17 @@ impl<'a> Assessment<'a> {
     /// Returns the Shoots with a node risk that is not accepted.
     pub(super) fn add_nodes(&mut self, denied: &mut BTreeSet<DeniedKind>) -> HashSet<Place> {
         let plan = &self.comparison.nodes;
-        // The headline counts deleted Shoots instead of their nodes.
-        let stays =
-            |pool: &PlannedPool<'_>| !matches!(pool.shoot.event, ShootEvent::Deleted { .. });
-        self.summary.nodes = plan.pools().filter(stays).collect();
+        self.summary.nodes = plan.totals();
         let (steps, mut risks) = plan.arrange_steps();
-        let is_denied = self.exit.denies_risk(RiskKind::NodesReplaced).is_some();
-        let needs_approval = |pool: &PlannedPool<'_>| {
-            pool.may_replace_nodes()
-                && (is_denied || self.policy.denies_node_replacement(pool.shoot.item))
-        };
-        risks.push(NodeRisk::Replacement(
-            plan.pools().filter(needs_approval).collect(),
-        ));
+        risks.extend(self.find_gated_risks(&risks));
         let mut at_risk = HashSet::new();
         for risk in risks {
-            denied.extend(
-                (self.exit.denies_risk(risk.kind())).filter(|_| !risk.affected_pools().is_empty()),
-            );
-            for risk in self.split_by_decision(risk) {
+            let kind = risk.kind();
+            // Separates the Shoots of a fleet that are accepted from those that are not.
+            for risk in risk.split_by(|pool| self.decide_node_risk(kind, &[pool])) {
+                denied.extend(self.exit.denies_risk(kind));
                 let pools = risk.affected_pools();
-                let decision = self.decide_node_risk(risk.kind(), &pools);
+                let decision = self.decide_node_risk(kind, &pools);
                 let category = if decision <= RiskDecision::Unaccepted {
                     at_risk.extend(pools.iter().map(|pool| pool.at));
                     Category::Risk
@@ -60,24 +49,62 @@ impl<'a> Assessment<'a> {
         at_risk
     }
 
+    /// The effects that the manifests ask for, in the Shoots for which they need approval.
+    fn find_gated_risks(&self, surprises: &[NodeRisk<'a>]) -> Vec<NodeRisk<'a>> {
+        let plan = &self.comparison.nodes;
+        let is_gated = |kind, shoot: &ShootPlan<'_>| {
+            self.exit.denies_risk(kind).is_some() || self.policy.gates(kind, shoot)
+        };
+        // A rename that the policy decides on already stands for the removal that it implies.
+        let renamed: HashSet<_> = surprises
+            .iter()
+            .filter(|risk| matches!(risk.kind(), RiskKind::ShootRenamed | RiskKind::PoolRenamed))
+            .flat_map(|risk| {
+                risk.affected_pools()
+                    .into_iter()
+                    .map(|pool| (risk.kind(), pool))
+            })
+            .filter(|(kind, pool)| {
+                self.decide_node_risk(*kind, &[*pool]) != RiskDecision::NotEnforced
+            })
+            .map(|(_, pool)| (pool.at, pool.pool))
+            .collect();
+        let is_gated_removal = |kind, shoot: &ShootPlan<'_>, pool: AffectedPool<'a>| {
+            self.exit.denies_risk(kind).is_some()
+                || self.policy.gates(kind, shoot) && !renamed.contains(&(pool.at, pool.pool))
+        };
+        let shoots = plan.shoots.iter().filter(|shoot| {
+            matches!(shoot.event, ShootEvent::Deleted(_))
+                && is_gated_removal(RiskKind::ShootRemoved, shoot, shoot.affected())
+        });
+        let pools = plan.shoots.iter().flat_map(|shoot| {
+            let removals = shoot.removed_pools.iter();
+            removals.map(move |removal| PlannedRemoval { shoot, removal })
+        });
+        let pools = pools.filter(|pool| {
+            is_gated_removal(RiskKind::PoolRemoved, pool.shoot, pool.affected_pool())
+        });
+        let replaced = plan.pools().filter(|pool| {
+            pool.may_replace_nodes() && is_gated(RiskKind::NodesReplaced, pool.shoot)
+        });
+        let mut risks = vec![
+            NodeRisk::RemovedShoots(shoots.collect()),
+            NodeRisk::RemovedPools(pools.collect()),
+        ];
+        for mut group in plan.group_hibernations() {
+            group.retain(|item| {
+                item.change.adds_downtime() && is_gated(RiskKind::ShootHibernated, item.shoot)
+            });
+            risks.push(NodeRisk::Hibernation(group));
+        }
+        risks.push(NodeRisk::Replacement(replaced.collect()));
+        risks
+    }
+
     fn decide_node_risk(&self, kind: RiskKind, pools: &[AffectedPool<'_>]) -> RiskDecision<'a> {
         match self.exit.denies_risk(kind) {
             Some(_) => RiskDecision::Denied,
             None => self.policy.decide(Risk { kind, date: None }, pools),
         }
-    }
-
-    /// Separates the Shoots of a fleet that are accepted from those that are not.
-    fn split_by_decision(&self, risk: NodeRisk<'a>) -> Vec<NodeRisk<'a>> {
-        let kind = risk.kind();
-        let (pools, rebuild): (_, fn(_) -> _) = match risk {
-            NodeRisk::ProfileRollout(pools) => (pools, NodeRisk::ProfileRollout),
-            NodeRisk::Replacement(pools) => (pools, NodeRisk::Replacement),
-            single => return vec![single],
-        };
-        let decide =
-            |pool: PlannedPool<'a>| (self.decide_node_risk(kind, &[pool.affected_pool()]), pool);
-        let groups = group_by_key(pools.into_iter().map(decide)).into_iter();
-        groups.map(|(_, pools)| rebuild(pools)).collect()
     }
 }

@@ -4,11 +4,11 @@ use std::sync::LazyLock;
 
 use super::Category;
 use crate::analysis::impact::{AffectedPool, Change, ImpactKind, Risk};
-use crate::analysis::landscape::DecodedObject;
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
+use crate::ops::diff::ShootPlan;
 
 const SECONDS_PER_DAY: i64 = 86_400;
 
@@ -87,9 +87,8 @@ impl<'p> LandscapePolicy<'p> {
         {
             return RiskDecision::HasNotice;
         }
-        // A replacement is a risk only where the policy denies it.
-        if risk.kind != RiskKind::NodesReplaced && !self.policy.fail_on.contains(&risk.kind.code())
-        {
+        // These risks arise only where the policy gates them.
+        if !risk.kind.is_opt_in() && !self.policy.fail_on.contains(&risk.kind.code()) {
             return RiskDecision::NotEnforced;
         }
         let mut reasons = Vec::new();
@@ -108,12 +107,17 @@ impl<'p> LandscapePolicy<'p> {
         RiskDecision::Accepted(reasons)
     }
 
-    pub(super) fn denies_node_replacement(self, shoot: &DecodedObject<'_>) -> bool {
-        let mut patterns = self.policy.deny_node_replacement.iter();
-        self.policy
-            .fail_on
-            .contains(&RiskKind::NodesReplaced.code())
-            || patterns.any(|pattern| pattern.matches(&shoot.object.qualified()))
+    /// Whether an effect that a Shoot's manifest asks for is a risk.
+    pub(super) fn gates(self, kind: RiskKind, shoot: &ShootPlan<'_>) -> bool {
+        let (policy, name) = (self.policy, shoot.item.object.qualified());
+        let matches = |patterns: &[glob::Pattern]| patterns.iter().any(|glob| glob.matches(&name));
+        let mut purposes = policy.protect.purposes.iter();
+        let is_protected = matches(&policy.protect.shoots)
+            || purposes.any(|purpose| shoot.purposes.contains(purpose));
+        policy.fail_on.contains(&kind.code())
+            || kind != RiskKind::NodesReplaced && is_protected
+            || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)
+                && matches(&policy.deny_node_replacement)
     }
 
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {

@@ -170,7 +170,7 @@ impl Summary {
         self.changed_objects += other.changed_objects;
         self.removed_shoots += other.removed_shoots;
         self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
-        self.nodes.merge(other.nodes);
+        self.nodes.merge(&other.nodes);
         self.timeline.merge(&other.timeline);
         self.linted_objects += other.linted_objects;
         self.unlisted_findings += other.unlisted_findings;

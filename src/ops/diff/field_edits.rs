@@ -75,7 +75,10 @@ const SHOOT_FIELDS: FieldTable = FieldTable {
         "metadata.labels",
         "spec.accessRestrictions",
         "spec.controlPlane.zones",
+        "spec.hibernation.schedules",
         "spec.kubernetes.kubelet",
+        "spec.maintenance.timeWindow",
+        "spec.monitoring.alerting",
         "spec.provider.type",
         "spec.provider.workers[].annotations",
         "spec.provider.workers[].caBundle",
@@ -98,6 +101,7 @@ const SHOOT_FIELDS: FieldTable = FieldTable {
         "spec.provider.workers[].taints",
         "spec.provider.workers[].updateStrategy",
         "spec.provider.workers[].volume",
+        "spec.purpose",
     ],
 };
 

@@ -4,8 +4,10 @@
 
 mod changed;
 mod comparison;
+mod deletions;
 mod field_edits;
 mod findings;
+mod harmless_edits;
 mod inherited;
 mod missing_profiles;
 mod missing_shoots;
@@ -41,7 +43,8 @@ pub(crate) use field_edits::FieldEdit;
 pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
-    NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
+    DeletionOutcome, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedHibernation,
+    PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan, count_shoots,
 };
 pub use question::{OpenQuestion, OpenReason};
 pub(crate) use repeated_errors::drop_follow_up_errors;

@@ -3,13 +3,15 @@
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::base::model::cursor::Spanned;
+use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::model::time::Time;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const POLICY_KEYS: [&str; 6] = [
+const POLICY_KEYS: [&str; 7] = [
     "fail-on",
     "forced-upgrade-days",
     "deny-node-replacement",
+    "protect",
     "accept",
     "allow-missing",
     "create-only",
@@ -26,12 +28,22 @@ pub struct CheckPolicy {
     pub forced_upgrade_days: u16,
     /// The Shoots, as patterns for `namespace/name`, in which replacing nodes fails the check.
     pub(crate) deny_node_replacement: Vec<glob::Pattern>,
+    /// The Shoots in which removals and hibernation fail the check.
+    pub(crate) protect: ProtectedShoots,
     /// Intended risks.
     pub accept: Vec<AcceptedRisk>,
     /// The halves of a landscape whose absence does not fail the check.
     pub(crate) allow_missing: AllowMissing,
     /// Patterns of the files whose Shoots are created anew, and never updated.
     pub(crate) create_only: Vec<Spanned<String>>,
+}
+
+/// The value of `check.protect`. A Shoot that matches either list is protected.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ProtectedShoots {
+    pub purposes: Vec<&'static str>,
+    /// Patterns for `namespace/name`.
+    pub shoots: Vec<glob::Pattern>,
 }
 
 /// The value of `check.allow-missing`.
@@ -43,11 +55,10 @@ pub(crate) struct AllowMissing {
 
 impl Default for CheckPolicy {
     fn default() -> Self {
-        let names = RISK_NAMES.iter().copied();
+        let enforced = RiskKind::ALL.iter().filter(|kind| !kind.is_opt_in());
         Self {
-            fail_on: names
-                .filter(|name| *name != RiskKind::NodesReplaced.code())
-                .collect(),
+            fail_on: enforced.map(|kind| kind.code()).collect(),
+            protect: ProtectedShoots::default(),
             deny_node_replacement: Vec::new(),
             forced_upgrade_days: 14,
             accept: Vec::new(),
@@ -97,6 +108,7 @@ impl ConfigParser<'_, '_> {
                         }
                     };
                 }
+                "protect" => policy.protect = self.protected_shoots(node, &path),
                 "allow-missing" => policy.allow_missing = self.allow_missing(node, &path),
                 "create-only" => policy.create_only = self.patterns(node, &path),
                 "forced-upgrade-days" => {
@@ -113,6 +125,26 @@ impl ConfigParser<'_, '_> {
             }
         }
         policy
+    }
+
+    fn protected_shoots(&mut self, map: NodeId, field: &str) -> ProtectedShoots {
+        let mut protected = ProtectedShoots::default();
+        for ConfigEntry { key, node, .. } in self.entries(map, field, &["purposes", "shoots"]) {
+            let path = format!("{field}.{key}");
+            if key == "shoots" {
+                protected.shoots = self.shoot_patterns(node, &path);
+                continue;
+            }
+            let expected = format!("one of {}", SHOOT_PURPOSES.join(", "));
+            for (item, path) in self.list_items(node, &path) {
+                protected
+                    .purposes
+                    .extend(self.parsed(item, &path, &expected, |text| {
+                        SHOOT_PURPOSES.iter().copied().find(|name| *name == text)
+                    }));
+            }
+        }
+        protected
     }
 
     fn allow_missing(&mut self, node: NodeId, field: &str) -> AllowMissing {

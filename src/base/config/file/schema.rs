@@ -108,12 +108,16 @@ enum SourceSchema {
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
 struct PolicySchema {
-    /// The risks that fail the check. Default: all but `nodesReplaced`.
+    /// The risks that fail the check. Default: all but `nodesReplaced`, `shootRemoved`, `poolRemoved`
+    /// and `shootHibernated`.
     fail_on: Option<Vec<RiskSchema>>,
     /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
     forced_upgrade_days: Option<u16>,
-    /// Whether every node replacement fails as the risk `nodesReplaced`. Default: false.
+    /// Whether every node replacement fails as the risk `nodesReplaced`, and every removal of a pool
+    /// as `poolRemoved`. Default: false.
     deny_node_replacement: Option<ShootSelectionSchema>,
+    /// The Shoots in which `shootRemoved`, `poolRemoved` and `shootHibernated` fail. Default: none.
+    protect: Option<ProtectedShootsSchema>,
     /// Intended risks.
     accept: Option<Vec<AcceptedRiskSchema>>,
     /// Passes a change although these objects are not in the input, and lists what was not checked.
@@ -121,6 +125,21 @@ struct PolicySchema {
     /// Files whose Shoots are created anew and never updated, in `.gitignore` syntax.
     create_only: Option<Texts>,
 }
+
+/// Selects the Shoots that match either list.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "ProtectedShoots", deny_unknown_fields)]
+struct ProtectedShootsSchema {
+    /// Values of `spec.purpose`, in either revision or in the stored Shoot.
+    purposes: Option<Vec<PurposeSchema>>,
+    /// Globs for `namespace/name`.
+    shoots: Option<Vec<String>>,
+}
+
+/// The purpose of a Shoot.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "ShootPurpose", extend("enum" = crate::base::model::shoot::SHOOT_PURPOSES))]
+struct PurposeSchema(String);
 
 /// A half of a landscape that a repository may lack.
 #[derive(Debug, JsonSchema)]

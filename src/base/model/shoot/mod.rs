@@ -37,6 +37,15 @@ pub struct Shoot<'t> {
     pub workers: Spanned<Vec<Worker<'t>>>,
 }
 
+/// The values of `spec.purpose`. The first is the default.
+pub(crate) const SHOOT_PURPOSES: &[&str] = &[
+    "evaluation",
+    "testing",
+    "development",
+    "production",
+    "infrastructure",
+];
+
 /// Boxes a rarely used section to keep Shoots small.
 fn box_section<T>(part: Option<T>) -> Option<Box<T>> {
     part.map(Box::new)

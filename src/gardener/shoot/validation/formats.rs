@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use super::cidr::Cidr;
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::Malformed;
-use crate::base::model::duration::Duration;
+use crate::base::model::cron::CronExpression;
 use crate::base::model::name;
 use crate::base::model::quantity::Quantity;
 use crate::gardener::provider::openstack::is_uuid;
@@ -72,7 +72,7 @@ pub(super) const MAINTENANCE_TIME: StringFormat =
 pub(super) const EMAIL_ADDRESS: StringFormat = StringFormat("an email address", is_email_address);
 pub(super) const CRON: StringFormat = StringFormat(
     "a cron expression such as `0 18 * * 1-5` (Sunday is 0, not 7)",
-    is_cron_expression,
+    |text| CronExpression::parse(text).is_some(),
 );
 pub(super) const ISSUER_URL: StringFormat = StringFormat(
     "an `https` URL without user information, query or fragment",
@@ -136,51 +136,6 @@ fn is_email_address(text: &str) -> bool {
             .all(|label| is_alphanumeric_or(label, "-"))
         && top_level.len() >= 2
         && top_level.bytes().all(|byte| byte.is_ascii_alphabetic())
-}
-
-/// The bounds of each cron field, and the names of its values.
-const CRON_FIELDS: [(i64, i64, &str); 5] = [
-    (0, 59, ""),
-    (0, 23, ""),
-    (1, 31, ""),
-    (1, 12, "jan feb mar apr may jun jul aug sep oct nov dec"),
-    (0, 6, "sun mon tue wed thu fri sat"),
-];
-
-fn is_cron_expression(text: &str) -> bool {
-    if let Some(interval) = text.strip_prefix("@every ") {
-        return Duration::parse(interval).is_ok();
-    }
-    if let Some(name) = text.strip_prefix('@') {
-        return matches!(
-            name,
-            "yearly" | "annually" | "monthly" | "weekly" | "daily" | "midnight" | "hourly"
-        );
-    }
-    text.split_whitespace().count() == CRON_FIELDS.len()
-        && text
-            .split_whitespace()
-            .zip(CRON_FIELDS)
-            .all(|(field, bounds)| {
-                field
-                    .split(',')
-                    .all(|item| item.is_empty() || is_cron_item(item, bounds))
-            })
-}
-
-fn is_cron_item(item: &str, (min, max, names): (i64, i64, &str)) -> bool {
-    let value = |text: &str| {
-        let mut named = names.split_whitespace().zip(min..);
-        text.parse()
-            .ok()
-            .or_else(|| Some(named.find(|(name, _)| name.eq_ignore_ascii_case(text))?.1))
-    };
-    let (range, step) = item.split_once('/').unwrap_or((item, "1"));
-    let (low, high) = range.split_once('-').unwrap_or((range, range));
-    let in_bounds = |(low, high): (i64, i64)| min <= low && low <= high && high <= max;
-    step.parse::<i64>().is_ok_and(|step| step > 0)
-        && (matches!(low, "*" | "?")
-            || !high.contains('-') && value(low).zip(value(high)).is_some_and(in_bounds))
 }
 
 fn is_issuer_url(text: &str) -> bool {

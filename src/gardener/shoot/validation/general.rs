@@ -16,6 +16,7 @@ use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, OutOfRange};
 use crate::base::finding::ErrorType::{Invalid, TooLong};
+use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::release::Behavior;
 
 pub(super) const CHECKS: &[ShootCheck] = &[
@@ -27,16 +28,7 @@ pub(super) const CHECKS: &[ShootCheck] = &[
 ];
 
 const GENERAL: &[CheckRow] = &[
-    row(
-        &["purpose"],
-        OneOf(&[
-            "evaluation",
-            "testing",
-            "development",
-            "production",
-            "infrastructure",
-        ]),
-    ),
+    row(&["purpose"], OneOf(SHOOT_PURPOSES)),
     row(
         &["seedName"],
         NoneOf(&[""], "omit it to let the scheduler choose"),

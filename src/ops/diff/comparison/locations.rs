@@ -82,6 +82,12 @@ fn locate_question(question: &mut OpenQuestion, map: &SourceMap<'_>) {
 fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>) {
     for shoot in &mut plan.shoots {
         shoot.place = map.trace(shoot.place).unwrap_or(shoot.place);
+        for removal in &mut shoot.removed_pools {
+            removal.place = map.locate_edit(removal.place, &["maximum"]);
+        }
+        for hibernation in &mut shoot.hibernations {
+            hibernation.place = map.locate_edit(hibernation.place, &["spec.hibernation"]);
+        }
         for pool in &mut shoot.pools {
             pool.place = map.locate_edit(pool.place, &[]);
             for cause in &mut pool.causes {

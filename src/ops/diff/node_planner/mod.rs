@@ -1,6 +1,7 @@
 //! Computes the node plan of a change.
 
 mod renames;
+mod rollbacks;
 mod shoots;
 
 use std::collections::{HashMap, HashSet};
@@ -9,8 +10,10 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::gardener::nodes::{CauseKind, NodeCause, PoolChange};
+use crate::ops::diff::harmless_edits::has_known_effect;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
-use crate::ops::diff::{ChangeState, ChangedObject, NodePlan, ObjectDetails, ShootPlan};
+use crate::ops::diff::{ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootPlan};
 
 /// The profile fields whose only effect is on the nodes of Shoots.
 const PROFILE_FIELDS: [&str; 3] = [
@@ -38,13 +41,13 @@ impl<'a> NodePlan<'a> {
         }
     }
 
-    /// Marks the modified objects that the plan covers, and drops the fields that it explains from
-    /// their unanalyzed ones.
+    /// Marks the modified objects that the plan covers, lists the edits whose effect is known instead
+    /// of leaving them unanalyzed, and drops those that the plan states.
     pub(super) fn mark_explained(
         &self,
-        objects: &mut [ChangedObject<'_>],
+        objects: &mut [ChangedObject<'a>],
         details: &mut [ObjectDetails<'_>],
-        snapshot: &Snapshot<'_>,
+        snapshot: &Snapshot<'a>,
     ) {
         let shoots = self.shoots.iter();
         let shoots: HashMap<_, _> = shoots
@@ -57,11 +60,16 @@ impl<'a> NodePlan<'a> {
         for (object, details) in objects.iter_mut().zip(details) {
             let (id, fields) = (object.item.object_id(), &mut details.unanalyzed);
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
-            if let Some(shoot) = shoots.get(&id) {
-                fields.retain(|field| !shoot.explains(&field.path));
+            let shoot = shoots.get(&id);
+            let is_known = |field: &mut FieldEdit| {
+                has_known_effect(field, snapshot.profile_for(object.item).is_ok())
+                    || shoot.is_some_and(|shoot| shoot.explains(&field.path))
+            };
+            details.other_edits.extend(fields.extract_if(.., is_known));
+            if let Some(shoot) = shoot {
                 details
                     .other_edits
-                    .retain(|field| !shoot.explains(&field.path));
+                    .retain(|field| !shoot.states(&field.path));
             } else if fields.iter().any(|field| is_profile_field(&field.section))
                 && snapshot.has_shoots(object.item)
             {
@@ -78,14 +86,36 @@ impl<'a> NodePlan<'a> {
 }
 
 impl ShootPlan<'_> {
-    /// Whether the plan names the changed field at `path`, or a field around or within it.
+    /// Whether the plan shows the effect of the edit at `path`.
     fn explains(&self, path: &str) -> bool {
-        let contains = |outer: &str, inner: &str| {
-            let suffix = inner.strip_prefix(outer);
-            suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
-        };
         let mut causes = self.pools.iter().flat_map(|pool| &pool.causes);
-        path == "spec.maintenance.confineSpecUpdateRollout"
-            || causes.any(|cause| contains(&cause.field, path) || contains(path, &cause.field))
+        path == "spec.maintenance.confineSpecUpdateRollout" && !self.pools.is_empty()
+            || causes.any(|cause| is_within(path, &cause.field) || is_within(&cause.field, path))
     }
+
+    /// Whether the plan also shows the edit itself, so that listing it would repeat the plan.
+    fn states(&self, path: &str) -> bool {
+        let is_stated = |pool: &PoolChange, cause: &NodeCause| {
+            let relative = path
+                .strip_prefix("spec.provider.workers[")
+                .and_then(|path| path.strip_prefix(pool.name.as_str())?.strip_prefix("]."));
+            let has_value = matches!(
+                cause.kind,
+                CauseKind::Value { .. }
+                    | CauseKind::Operation(_)
+                    | CauseKind::Hibernates
+                    | CauseKind::Wakes
+            );
+            has_value && cause.field == relative.unwrap_or(path)
+        };
+        self.pools.iter().any(|pool| {
+            let mut causes = pool.action_causes().chain(pool.size_causes());
+            causes.any(|cause| is_stated(pool, cause))
+        })
+    }
+}
+
+fn is_within(path: &str, outer: &str) -> bool {
+    let suffix = path.strip_prefix(outer);
+    suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
 }

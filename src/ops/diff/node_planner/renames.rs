@@ -8,7 +8,8 @@ use crate::base::source::Sources;
 use crate::gardener::nodes::ShootState;
 use crate::ops::diff::{ShootEvent, ShootPlan};
 
-/// Pairs each removed pool with an added one of the same machine type. Returns their names.
+/// Pairs each removed pool with the most similar added one, and returns their names. A pool that
+/// cannot have nodes loses none, and replaces none.
 pub(super) fn find_renamed_pools<'a>(
     old: &ShootState<'a>,
     new: &ShootState<'a>,
@@ -17,11 +18,14 @@ pub(super) fn find_renamed_pools<'a>(
         let names: HashSet<&str> = other.pools.iter().map(|pool| pool.name).collect();
         let pools = shoot.pools.iter();
         pools
-            .filter(|pool| !names.contains(pool.name))
+            .filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name))
             .collect::<Vec<_>>()
     });
-    let pairs = pair_by_keys([removed, added], 2, |pool, pass| {
-        (pool.machine_type, (pass == 0).then(|| pool.zones.clone()))
+    let pairs = pair_by_keys([removed, added], 3, |pool, pass| {
+        (
+            (pass < 2).then_some(pool.machine_type),
+            (pass == 0).then(|| pool.zones.clone()),
+        )
     });
     let names = pairs.into_iter();
     names
@@ -37,7 +41,7 @@ pub(super) fn find_renamed_shoots(shoots: &[ShootPlan<'_>], sources: &Sources) -
             .filter(|index| is_selected(&shoots[*index].event))
             .collect()
     };
-    let removed = select(|event| matches!(event, ShootEvent::Deleted { .. }));
+    let removed = select(|event| matches!(event, ShootEvent::Deleted(_)));
     let added = select(|event| matches!(event, ShootEvent::Created));
     pair_by_keys([removed, added], 3, |index, pass| {
         let plan = &shoots[index];

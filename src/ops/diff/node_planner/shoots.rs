@@ -2,6 +2,8 @@
 
 use std::collections::{HashMap, HashSet};
 
+use super::renames::find_renamed_pools;
+use super::rollbacks::find_image_rollbacks;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
@@ -9,18 +11,20 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unr
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Shoot;
+use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
 use crate::base::source::FileId;
 use crate::base::threads;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
 use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::nodes::{
-    ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_pools, create_pools,
-    delete_pools, list_maintenance_effects, requests_maintenance,
+    ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_hibernation,
+    compare_pools, create_pools, delete_pools, find_removed_pools, list_maintenance_effects,
+    requests_maintenance,
 };
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
+use crate::ops::diff::deletions::decide_deletion;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};
 
@@ -39,6 +43,7 @@ struct ShootRevision<'a> {
 struct Candidate<'a> {
     /// The new manifest, or the old one if the Shoot is removed.
     item: &'a DecodedObject<'a>,
+    old_manifest: Option<&'a DecodedObject<'a>>,
     old: Option<ShootRevision<'a>>,
     new: Option<ShootRevision<'a>>,
     scope: ComparisonScope,
@@ -140,6 +145,7 @@ fn build_candidate<'a>(
     });
     Candidate {
         item,
+        old_manifest: manifests[0],
         old,
         new,
         scope,
@@ -254,35 +260,72 @@ fn plan_shoot<'a: 'm, 'm>(
     catalogs: &[Catalogs<'m>; 2],
     revisions: &ComparedRevisions<'_>,
 ) -> Option<ShootPlan<'a>> {
-    let (event, pools) = match (shoot.old, shoot.new) {
-        (Some(old), Some(new)) => {
-            let [before, after] = updated_states([old, new], shoot.scope, catalogs, revisions);
-            let pools = compare_pools(&before, &after, shoot.scope);
-            match shoot.scope {
-                ComparisonScope::Everything if before.is_hibernated() && after.is_hibernated() => {
-                    (ShootEvent::StaysHibernated, pools)
-                }
-                _ if pools.is_empty() => return None,
-                _ => {
-                    let renamed_pools = super::renames::find_renamed_pools(&before, &after);
-                    (ShootEvent::Updated { renamed_pools }, pools)
-                }
-            }
-        }
-        (Some(old), None) => {
-            let state = old.written_state();
-            let is_confirmed = state.confirms_deletion();
-            (ShootEvent::Deleted { is_confirmed }, delete_pools(&state))
-        }
-        (None, new) => (ShootEvent::Created, create_pools(&new?.written_state())),
-    };
-    Some(ShootPlan {
+    let mut plan = ShootPlan {
         item: shoot.item,
+        deleted_export: None,
+        purposes: shoot.list_purposes(),
         place: shoot.item.name_at(),
         changed_profile: shoot.changed_profile,
-        event,
-        pools,
-    })
+        event: ShootEvent::Created,
+        pools: Vec::new(),
+        removed_pools: Vec::new(),
+        hibernations: Vec::new(),
+        rollbacks: Vec::new(),
+    };
+    let stored = shoot.old.map(|old| old.content);
+    let export = stored.filter(|stored| stored.is_stored_state(revisions.sources));
+    match (shoot.old, shoot.new) {
+        (Some(old), Some(new)) => {
+            let [before, after] = updated_states([old, new], shoot.scope, catalogs, revisions);
+            plan.pools = compare_pools(&before, &after, shoot.scope);
+            if shoot.scope == ComparisonScope::Everything {
+                plan.removed_pools = find_removed_pools(&before, &after);
+                plan.hibernations = compare_hibernation(&before, &after, revisions.settings.now);
+                if export.is_some() {
+                    plan.rollbacks = find_image_rollbacks(shoot.old_manifest, &before, &after);
+                }
+            }
+            plan.event = match shoot.scope {
+                ComparisonScope::Everything if before.is_hibernated() && after.is_hibernated() => {
+                    ShootEvent::StaysHibernated
+                }
+                _ if plan.pools.is_empty()
+                    && plan.hibernations.is_empty()
+                    && plan.removed_pools.is_empty() =>
+                {
+                    return None;
+                }
+                _ => ShootEvent::Updated {
+                    renamed_pools: find_renamed_pools(&before, &after),
+                },
+            };
+        }
+        (Some(old), None) => {
+            plan.deleted_export = export;
+            plan.event = ShootEvent::Deleted(decide_deletion(shoot.item, export));
+            plan.pools = delete_pools(&old.written_state());
+        }
+        (None, new) => plan.pools = create_pools(&new?.written_state()),
+    }
+    Some(plan)
+}
+
+impl<'a> Candidate<'a> {
+    fn list_purposes(&self) -> Vec<&'a str> {
+        let read = |item: &DecodedObject<'a>| {
+            *item
+                .cursor()
+                .field("spec")
+                .field("purpose")
+                .optional_string()
+        };
+        // A manifest that omits the purpose keeps the stored one.
+        let stored = self
+            .old
+            .map(|old| read(old.content).unwrap_or(SHOOT_PURPOSES[0]));
+        let manifests = self.old_manifest.into_iter().chain([self.item]);
+        manifests.filter_map(read).chain(stored).collect()
+    }
 }
 
 /// Defaults both revisions of a Shoot as the API server does in an update.

@@ -1,12 +1,17 @@
 //! The node plan of a change: what happens to each worker pool, and which effects are surprises.
 
+mod risks;
 mod steps;
+mod totals;
 
+use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::source::Place;
-use crate::gardener::nodes::PoolChange;
+use crate::gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
 
-pub(crate) use steps::{NodeRisk, NodeStep, NodeTotals, PlannedPool, count_shoots};
+pub(crate) use risks::{NodeRisk, PlannedRemoval};
+pub(crate) use steps::{NodeStep, count_shoots};
+pub(crate) use totals::{NodeTotals, RemovedPoolName};
 
 /// The effects of a change on the nodes. Shoots that the API server rejects have none.
 #[derive(Debug, Default)]
@@ -20,6 +25,10 @@ pub(crate) struct NodePlan<'a> {
 pub(crate) struct ShootPlan<'a> {
     /// The new manifest, or the old one if the Shoot is deleted.
     pub item: &'a DecodedObject<'a>,
+    /// The stored Shoot, if it is deleted.
+    pub deleted_export: Option<&'a DecodedObject<'a>>,
+    /// The `spec.purpose` of both revisions and of the stored Shoot.
+    pub purposes: Vec<&'a str>,
     /// The location of its name.
     pub place: Place,
     /// The changed profile that reaches the Shoot, if there is one.
@@ -27,16 +36,49 @@ pub(crate) struct ShootPlan<'a> {
     pub event: ShootEvent,
     /// The affected pools.
     pub pools: Vec<PoolChange>,
+    /// Empty if the whole Shoot is deleted.
+    pub removed_pools: Vec<PoolRemoval>,
+    /// An immediate hibernation, a change of the schedules, or both.
+    pub hibernations: Vec<Hibernation>,
+    pub rollbacks: Vec<ImageRollback>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlannedPool<'a> {
+    pub shoot: &'a ShootPlan<'a>,
+    pub change: &'a PoolChange,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlannedHibernation<'a> {
+    pub shoot: &'a ShootPlan<'a>,
+    pub change: &'a Hibernation,
+}
+
+/// An image version that maintenance has replaced, and that the manifest restores.
+#[derive(Debug)]
+pub(crate) struct ImageRollback {
+    pub pool: String,
+    pub image: String,
+    pub running: String,
+    pub written: String,
+}
+
+/// What becomes of a Shoot whose manifest is removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum DeletionOutcome {
+    Confirmed,
+    /// It stays until someone confirms the deletion, which may have happened already.
+    Unconfirmed,
+    /// The stored Shoot shows that the API server rejects the deletion.
+    Rejected(DeletionObstacle),
 }
 
 /// What happens to a Shoot as a whole.
 #[derive(Debug)]
 pub(crate) enum ShootEvent {
     Created,
-    Deleted {
-        /// Whether the Shoot has the annotation without which its deletion is rejected.
-        is_confirmed: bool,
-    },
+    Deleted(DeletionOutcome),
     Updated {
         /// The old and the new name of each renamed pool.
         renamed_pools: Vec<[String; 2]>,
@@ -45,7 +87,12 @@ pub(crate) enum ShootEvent {
     StaysHibernated,
 }
 
-impl ShootPlan<'_> {
+impl<'a> ShootPlan<'a> {
+    /// Refers to the whole Shoot, in the way that the risks of a profile change do.
+    pub(crate) fn affected(&self) -> AffectedPool<'a> {
+        AffectedPool::whole(self.deleted_export.unwrap_or(self.item))
+    }
+
     pub(crate) fn provider(&self) -> &str {
         let provider = self.item.cursor().field("spec").field("provider");
         *provider.field("type").string()

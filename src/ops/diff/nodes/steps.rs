@@ -1,21 +1,18 @@
-//! Arranges the plan for a report: its steps, its risks and its totals.
+//! Arranges the plan for a report: its steps, and the effects that the manifests do not ask for.
 
 use std::collections::{HashMap, HashSet};
 
-use super::{NodePlan, ShootEvent, ShootPlan};
+use super::{
+    DeletionOutcome, NodePlan, NodeRisk, NodeTotals, PlannedHibernation, PlannedPool, ShootEvent,
+    ShootPlan,
+};
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::config::risk::RiskKind;
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
+use crate::analysis::messages::group_by_key;
+use crate::gardener::nodes::{CauseKind, NodeAction, NodeTiming};
 
 /// From this number of Shoots on, the same edit in each of them is one step.
 const FLEET_SIZE: usize = 4;
-
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PlannedPool<'a> {
-    pub shoot: &'a ShootPlan<'a>,
-    pub change: &'a PoolChange,
-}
 
 /// One entry of the plan.
 #[derive(Debug)]
@@ -27,59 +24,10 @@ pub(crate) enum NodeStep<'a> {
     /// The same action in the pools that a profile reaches.
     ProfileAction(Vec<PlannedPool<'a>>),
     Resize(PlannedPool<'a>),
+    /// The same hibernation, or change of schedules, in one or more Shoots.
+    Hibernation(Vec<PlannedHibernation<'a>>),
+    /// An update of a Shoot that stays hibernated.
     Hibernated(&'a ShootPlan<'a>),
-}
-
-/// An effect on nodes that the manifests do not ask for, or that needs approval.
-#[derive(Debug)]
-pub(crate) enum NodeRisk<'a> {
-    /// The deleted and the created Shoot.
-    RenamedShoot([&'a ShootPlan<'a>; 2]),
-    /// The deleted and the created pool.
-    RenamedPool(PlannedPool<'a>, PlannedPool<'a>),
-    ShrinkingZone(PlannedPool<'a>),
-    ProfileRollout(Vec<PlannedPool<'a>>),
-    Replacement(Vec<PlannedPool<'a>>),
-}
-
-/// What the headline reports.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct NodeTotals {
-    pub replaced: NodeRange,
-    pub updated_in_place: NodeRange,
-    pub removed: NodeRange,
-    /// The pools whose nodes may be replaced.
-    pub unknown_pools: usize,
-}
-
-impl NodeTotals {
-    pub(crate) fn is_disruptive(&self) -> bool {
-        let ranges = [self.replaced, self.updated_in_place, self.removed];
-        self.unknown_pools > 0 || ranges.iter().any(|range| range.maximum > 0)
-    }
-
-    pub(crate) fn merge(&mut self, other: Self) {
-        self.replaced += other.replaced;
-        self.updated_in_place += other.updated_in_place;
-        self.removed += other.removed;
-        self.unknown_pools += other.unknown_pools;
-    }
-}
-
-impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
-    fn from_iter<I: IntoIterator<Item = PlannedPool<'a>>>(pools: I) -> Self {
-        let mut totals = Self::default();
-        for PlannedPool { change, .. } in pools {
-            totals.removed += change.removed_nodes();
-            match change.action {
-                NodeAction::Roll => totals.replaced += change.nodes,
-                NodeAction::InPlace => totals.updated_in_place += change.nodes,
-                NodeAction::Unknown => totals.unknown_pools += 1,
-                NodeAction::Create | NodeAction::Delete | NodeAction::None => {}
-            }
-        }
-        totals
-    }
 }
 
 impl<'a> PlannedPool<'a> {
@@ -134,10 +82,18 @@ impl<'a> NodePlan<'a> {
     ///
     /// A rollout that a profile causes is only a risk, so that it is reported once.
     pub(crate) fn arrange_steps(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
-        let mut risks: Vec<_> = (self.renamed_shoots.iter())
-            .map(|pair| NodeRisk::RenamedShoot(pair.map(|index| &self.shoots[index])))
-            .collect();
-        let mut steps = Vec::new();
+        let renames =
+            self.renamed_shoots
+                .iter()
+                .map(|&[deleted, created]| NodeRisk::RenamedShoot {
+                    deleted: &self.shoots[deleted],
+                    created: &self.shoots[created],
+                });
+        let mut risks: Vec<_> = renames.collect();
+        risks.extend(self.find_rollbacks());
+        risks.extend(self.find_rejected_deletions());
+        let hibernations = self.group_hibernations().into_iter();
+        let mut steps: Vec<_> = hibernations.map(NodeStep::Hibernation).collect();
         let mut grouped = HashSet::new();
         for pools in self.group_actions() {
             let first = pools[0];
@@ -166,11 +122,13 @@ impl<'a> NodePlan<'a> {
         });
         for shoot in shoots {
             match &shoot.event {
-                ShootEvent::StaysHibernated => steps.push(NodeStep::Hibernated(shoot)),
+                ShootEvent::StaysHibernated if shoot.hibernations.is_empty() => {
+                    steps.push(NodeStep::Hibernated(shoot))
+                }
                 ShootEvent::Updated { renamed_pools } => {
                     add_renames(shoot, renamed_pools, &mut risks);
                 }
-                ShootEvent::Created | ShootEvent::Deleted { .. } => {}
+                ShootEvent::Created | ShootEvent::Deleted(_) | ShootEvent::StaysHibernated => {}
             }
             for pool in shoot.planned_pools() {
                 if pool.change.has_action()
@@ -178,7 +136,9 @@ impl<'a> NodePlan<'a> {
                 {
                     steps.push(NodeStep::Action(pool));
                 }
-                if pool.change.is_resized() {
+                // A hibernation is one step for the whole Shoot.
+                let mut causes = pool.change.size_causes();
+                if causes.any(|cause| cause.kind != CauseKind::Hibernates) {
                     steps.push(NodeStep::Resize(pool));
                 }
                 if pool.shrinks_zone() {
@@ -187,6 +147,47 @@ impl<'a> NodePlan<'a> {
             }
         }
         (steps, risks)
+    }
+
+    /// Groups the Shoots that hibernate and wake at the same times.
+    pub(crate) fn group_hibernations(&'a self) -> Vec<Vec<PlannedHibernation<'a>>> {
+        let keyed = self.shoots.iter().flat_map(|shoot| {
+            let changes = shoot.hibernations.iter();
+            changes.map(move |change| {
+                (
+                    (change.kind, change.wake),
+                    PlannedHibernation { shoot, change },
+                )
+            })
+        });
+        group_by_key(keyed)
+            .into_iter()
+            .map(|(_, group)| group)
+            .collect()
+    }
+
+    fn find_rollbacks(&'a self) -> impl Iterator<Item = NodeRisk<'a>> {
+        let pools = self.pools().filter(|pool| pool.may_replace_nodes());
+        let keyed = pools.filter_map(|pool| {
+            let mut rollbacks = pool.shoot.rollbacks.iter();
+            let rollback = rollbacks.find(|rollback| rollback.pool == pool.change.name)?;
+            Some((
+                (&rollback.image, &rollback.running, &rollback.written),
+                (rollback, pool),
+            ))
+        });
+        group_by_key(keyed).into_iter().map(|(_, group)| {
+            NodeRisk::ImageRollback(group[0].0, group.iter().map(|(_, pool)| *pool).collect())
+        })
+    }
+
+    fn find_rejected_deletions(&'a self) -> impl Iterator<Item = NodeRisk<'a>> {
+        let keyed = self.shoots.iter().filter_map(|shoot| match shoot.event {
+            ShootEvent::Deleted(DeletionOutcome::Rejected(obstacle)) => Some((obstacle, shoot)),
+            _ => None,
+        });
+        let groups = group_by_key(keyed).into_iter();
+        groups.map(|(obstacle, shoots)| NodeRisk::RejectedDeletion(obstacle, shoots))
     }
 
     /// Groups the pools that have the same action for the same reason, in order.
@@ -204,7 +205,10 @@ impl<'a> NodePlan<'a> {
                     pool.change.timing,
                     pool.change.is_manual,
                 ),
-                matches!(pool.shoot.event, ShootEvent::Deleted { is_confirmed: true }),
+                match pool.shoot.event {
+                    ShootEvent::Deleted(outcome) => Some(outcome),
+                    _ => None,
+                },
                 profile.map(DecodedObject::object_id),
                 causes
                     .map(|cause| (&cause.field, &cause.kind))
@@ -231,31 +235,10 @@ fn add_renames<'a>(shoot: &'a ShootPlan<'a>, names: &[[String; 2]], risks: &mut 
     let pools = shoot.planned_pools();
     let pools: HashMap<_, _> = pools.map(|pool| (&pool.change.name, pool)).collect();
     // A Shoot that hibernates or wakes has only one of the two pools in its plan.
-    risks.extend(
-        names.iter().filter_map(|[old, new]| {
-            Some(NodeRisk::RenamedPool(*pools.get(old)?, *pools.get(new)?))
-        }),
-    );
-}
-
-impl<'a> NodeRisk<'a> {
-    pub(crate) fn kind(&self) -> RiskKind {
-        match self {
-            Self::RenamedShoot(_) => RiskKind::ShootRenamed,
-            Self::RenamedPool(..) => RiskKind::PoolRenamed,
-            Self::ShrinkingZone(_) => RiskKind::ZoneShrinks,
-            Self::ProfileRollout(_) => RiskKind::ProfileRollout,
-            Self::Replacement(_) => RiskKind::NodesReplaced,
-        }
-    }
-
-    pub(crate) fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
-        match self {
-            Self::RenamedShoot([old, _]) => vec![AffectedPool::whole(old.item)],
-            Self::RenamedPool(pool, _) | Self::ShrinkingZone(pool) => vec![pool.affected_pool()],
-            Self::ProfileRollout(pools) | Self::Replacement(pools) => {
-                pools.iter().map(|pool| pool.affected_pool()).collect()
-            }
-        }
-    }
+    risks.extend(names.iter().filter_map(|[old, new]| {
+        Some(NodeRisk::RenamedPool {
+            deleted: *pools.get(old)?,
+            created: *pools.get(new)?,
+        })
+    }));
 }

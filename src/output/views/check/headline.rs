@@ -139,6 +139,17 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         RiskKind::ArtifactChanged => {
             format!("{shoots} would get a different provider image for the same version")
         }
+        RiskKind::ShootRemoved => format!("the change deletes {shoots}, which needs approval"),
+        RiskKind::ShootHibernated => {
+            format!("the change hibernates {shoots}, which needs approval")
+        }
+        RiskKind::PoolRemoved => {
+            format!("the change removes a pool of {shoots}, which needs approval")
+        }
+        RiskKind::ImageRollback => format!("{shoots} would be rolled back to an older image"),
+        RiskKind::DeletionRejected => {
+            format!("the API server would reject the deletion of {shoots}")
+        }
         RiskKind::ShootRenamed => format!("a rename would delete {shoots}"),
         RiskKind::PoolRenamed => {
             format!("all nodes of a pool in {shoots} would be drained at once")

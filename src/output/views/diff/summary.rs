@@ -62,7 +62,7 @@ pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
         let shoots = pluralize(summary.removed_shoots, "Shoot");
         effects.push(format!("removes {shoots}"));
     }
-    effects.extend(nodes::describe_totals(summary.nodes));
+    effects.extend(nodes::describe_totals(&summary.nodes));
     effects.extend(summary.side_effect.map(|effect| {
         String::from(match effect {
             SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",

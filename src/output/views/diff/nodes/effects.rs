@@ -1,26 +1,31 @@
 //! Describes what happens to the nodes of a pool, and when.
 
 use crate::analysis::messages::{join_with_and, pluralize};
-use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, PoolChange};
-use crate::ops::diff::{NodeTotals, ShootEvent, ShootPlan};
+use crate::base::model::cron::Recurrence;
+use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
+use crate::ops::diff::{
+    DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
+};
 use crate::output::views::diff::EntryMarker;
 
-/// The clauses for the headline, such as `replaces 3–9 nodes`.
-pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec<String> {
+/// The clauses for the headline, such as `replaces 3–9 nodes`, most important first.
+pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
+    let mut clauses = describe_hibernations(totals);
+    clauses.extend(describe_removed_pools(&totals.removed_pools));
     let removes = match totals.removed.minimum {
         0 => "may remove",
         _ => "removes",
     };
-    let clauses = [
+    let counts = [
         ("replaces", totals.replaced, ""),
         ("updates", totals.updated_in_place, " in place"),
         (removes, totals.removed, ""),
     ];
-    let mut clauses: Vec<String> = clauses
+    let counts = counts
         .into_iter()
         .filter(|(_, nodes, _)| nodes.maximum > 0)
-        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()))
-        .collect();
+        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()));
+    clauses.extend(counts);
     if totals.unknown_pools > 0 {
         let pools = pluralize(totals.unknown_pools, "pool");
         clauses.push(format!("may replace the nodes of {pools}"));
@@ -28,12 +33,112 @@ pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec
     clauses
 }
 
+fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
+    let mut clauses = Vec::new();
+    if !totals.hibernated.is_empty() {
+        clauses.push(format!("hibernates {}", name_shoots(&totals.hibernated)));
+    }
+    if let [first, others @ ..] = totals.scheduled.as_slice() {
+        let scheduled = || totals.scheduled.iter();
+        let names: Vec<_> = scheduled().map(|item| item.shoot.clone()).collect();
+        let is_uniform = others
+            .iter()
+            .all(|item| item.recurrence == first.recurrence);
+        let recurrence = if is_uniform {
+            first.recurrence
+        } else {
+            Recurrence::Other
+        };
+        let wake = if scheduled().any(|item| item.wakes) {
+            ""
+        } else {
+            " with no wake-up"
+        };
+        let (shoots, recurrence) = (name_shoots(&names), describe_recurrence(recurrence));
+        clauses.push(format!("hibernates {shoots} {recurrence}{wake}"));
+    }
+    clauses
+}
+
+pub(super) fn describe_recurrence(recurrence: Recurrence) -> &'static str {
+    match recurrence {
+        Recurrence::Nightly => "every night",
+        Recurrence::Daily => "every day",
+        Recurrence::Weekdays => "every weekday",
+        Recurrence::Weekly => "every week",
+        Recurrence::Other => "on a schedule",
+    }
+}
+
+/// The name of a single Shoot, or the number of Shoots.
+pub(super) fn name_shoots(names: &[String]) -> String {
+    match names {
+        [name] => name.clone(),
+        _ => pluralize(names.len(), "Shoot"),
+    }
+}
+
+/// `removes pool batch of garden-shop/web`, and the same for the pools that are scaled to zero.
+pub(super) fn describe_removed_pools(pools: &[RemovedPoolName]) -> Vec<String> {
+    let forms = [(false, "removes", ""), (true, "scales", " to zero")].into_iter();
+    let clauses = forms.filter_map(|(is_scaled, verb, suffix)| {
+        let selected = || {
+            pools
+                .iter()
+                .filter(|pool| pool.is_scaled_to_zero == is_scaled)
+        };
+        let first = selected().next()?;
+        let names = if selected().all(|pool| pool.pool == first.pool) {
+            format!("pool {}", first.pool)
+        } else {
+            pluralize(selected().count(), "pool")
+        };
+        let mut shoots: Vec<_> = selected().map(|pool| pool.shoot.clone()).collect();
+        shoots.dedup();
+        Some(format!(
+            "{verb} {names} of {}{suffix}",
+            name_shoots(&shoots)
+        ))
+    });
+    clauses.collect()
+}
+
+/// Says which zones of the replaced `pools` have no surge node, and how to give them one.
+pub(super) fn describe_shortfall(pools: &[PlannedPool<'_>]) -> Option<String> {
+    let shortfalls = || {
+        pools
+            .iter()
+            .filter_map(|pool| pool.change.surge_shortfall.as_ref())
+    };
+    let first = shortfalls().next()?;
+    let surge = shortfalls()
+        .map(|shortfall| shortfall.sufficient_surge)
+        .max()?;
+    let zones = if shortfalls().all(|shortfall| shortfall.zones == first.zones) {
+        join_with_and(&first.zones)
+    } else {
+        "some zones".to_owned()
+    };
+    let owner = match pools.len() {
+        1 => String::new(),
+        _ => format!(" of {}", pluralize(shortfalls().count(), "pool")),
+    };
+    Some(format!(
+        "none in {zones}{owner}, so a node is drained first; `maxSurge: {surge}` avoids that"
+    ))
+}
+
 /// `owner` is `its` or `their`.
 pub(super) fn describe_timing(shoot: &ShootPlan<'_>, timing: NodeTiming, owner: &str) -> String {
-    if let ShootEvent::Deleted { is_confirmed } = shoot.event
-        && !is_confirmed
-    {
-        return "once the annotation `confirmation.gardener.cloud/deletion` allows it".to_owned();
+    match shoot.event {
+        ShootEvent::Deleted(DeletionOutcome::Rejected(DeletionObstacle::Migration)) => {
+            return "once the control plane has migrated".to_owned();
+        }
+        ShootEvent::Deleted(DeletionOutcome::Rejected(_) | DeletionOutcome::Unconfirmed) => {
+            return "once the annotation `confirmation.gardener.cloud/deletion` allows it"
+                .to_owned();
+        }
+        _ => {}
     }
     match timing {
         NodeTiming::Immediate => "immediately".to_owned(),

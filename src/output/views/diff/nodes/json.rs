@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::causes::describe_cause;
 use crate::analysis::messages::codes::codes;
 use crate::base::source::Sources;
-use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming};
+use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, SurgeShortfall};
 use crate::ops::diff::{NodePlan, PlannedPool};
 
 codes!(NodeAction {
@@ -47,6 +47,29 @@ pub(crate) struct JsonPoolPlan {
     causes: Vec<JsonNodeCause>,
     /// The size of each zone of the pool.
     zones: Vec<JsonZoneSize>,
+    /// Set if the nodes are replaced, and some zones drain a node before its replacement exists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    surge_shortfall: Option<JsonSurgeShortfall>,
+}
+
+/// The zones whose shares of `maxSurge` and `maxUnavailable` are both 0.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "SurgeShortfall")]
+struct JsonSurgeShortfall {
+    /// The names of the zones.
+    zones: Vec<String>,
+    /// The lowest `maxSurge` that gives every zone with nodes a surge node.
+    sufficient_max_surge: usize,
+}
+
+impl From<&SurgeShortfall> for JsonSurgeShortfall {
+    fn from(shortfall: &SurgeShortfall) -> Self {
+        Self {
+            zones: shortfall.zones.clone(),
+            sufficient_max_surge: shortfall.sufficient_surge,
+        }
+    }
 }
 
 /// An edit that affects the nodes of a pool.
@@ -111,5 +134,6 @@ fn pool_plan(pool: PlannedPool<'_>, sources: &Sources) -> JsonPoolPlan {
         timing: change.timing,
         causes: causes.collect(),
         zones: zones.collect(),
+        surge_shortfall: change.surge_shortfall.as_ref().map(Into::into),
     }
 }

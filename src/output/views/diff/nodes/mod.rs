@@ -2,26 +2,30 @@
 
 mod causes;
 mod effects;
+mod hibernation;
 mod json;
+mod risks;
 
 use std::collections::HashSet;
 
 use super::context::{ReportContext, object_finding};
 use super::messages::object_name;
-use super::risks::describe_acceptance;
 use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_with_and, pluralize};
+use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::base::source::Place;
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause, NodeRange};
+use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause};
 use crate::ops::assessment::{AssessedItem, AssessedNodeRisk, Category};
-use crate::ops::diff::{NodeRisk, NodeStep, NodeTotals, PlannedPool, count_shoots};
+use crate::ops::diff::{NodeStep, PlannedPool, count_shoots};
 
 use causes::describe_cause;
 pub(super) use effects::describe_totals;
-use effects::{describe_action, describe_resize, describe_timing, shoot_heading};
+use effects::{
+    describe_action, describe_resize, describe_shortfall, describe_timing, shoot_heading,
+};
 pub(super) use json::{JsonPoolPlan, pool_plans};
+pub(super) use risks::describe_risk;
 
 /// The number of causes that an entry lists, unless lists are expanded.
 const MAX_CAUSES: usize = 3;
@@ -73,6 +77,9 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
             let mut described = describe_pool(context, pool, action, pool.change.action_causes());
             described.entry.add_detail("note", explain_action(pool));
             described
+                .entry
+                .add_detail("surge", describe_shortfall(&[pool]));
+            described
         }
         NodeStep::Resize(pool) => {
             let resize = describe_resize(pool.change);
@@ -84,6 +91,7 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
         NodeStep::ProfileAction(ref pools) => {
             describe_fleet(context, pools, pools[0].shoot.changed_profile)
         }
+        NodeStep::Hibernation(ref group) => hibernation::describe_hibernation(context, group),
         NodeStep::Hibernated(shoot) => NodeEntry {
             entry: ReportEntry::new(
                 Category::Nodes,
@@ -95,73 +103,6 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
             anchor: String::new(),
         },
     }
-}
-
-pub(super) fn describe_risk<'a>(
-    context: ReportContext<'_>,
-    category: Category,
-    assessed: &AssessedNodeRisk<'a>,
-) -> NodeEntry<'a> {
-    let locate = |object: &'a DecodedObject<'a>, place, anchor: &str, text: String| NodeEntry {
-        entry: ReportEntry {
-            location: context.location(Some(place)),
-            ..ReportEntry::new(category, object_name(object), text)
-        },
-        object,
-        place,
-        anchor: anchor.to_owned(),
-    };
-    let mut described = match &assessed.risk {
-        NodeRisk::ProfileRollout(pools) => {
-            describe_fleet(context, pools, pools[0].shoot.changed_profile)
-        }
-        NodeRisk::Replacement(pools) => {
-            let totals = NodeTotals {
-                removed: NodeRange::default(),
-                ..pools.iter().copied().collect()
-            };
-            let effects = join_with_and(&describe_totals(totals));
-            let text = format!("the change {effects}, which needs approval");
-            let PlannedPool { shoot, change } = pools[0];
-            let mut described = locate(shoot.item, change.causes[0].place, "", text);
-            described.entry.object.clear();
-            described
-                .entry
-                .add_affected(&assessed.pools, context.sources, context.expand);
-            described
-        }
-        NodeRisk::RenamedShoot([old, new]) => {
-            let name = new.item.object.qualified();
-            let text =
-                format!("renaming it to {name} deletes the cluster and creates an empty one");
-            locate(old.item, new.place, "", text)
-        }
-        NodeRisk::RenamedPool(old, new) => {
-            let (old_name, new_name) = (&old.change.name, &new.change.name);
-            let text = format!(
-                "renaming pool {old_name} to {new_name} is not a rolling update: the old nodes are \
-                 drained together, regardless of `maxUnavailable`"
-            );
-            locate(old.shoot.item, new.change.place, old_name, text)
-        }
-        NodeRisk::ShrinkingZone(PlannedPool { shoot, change }) => {
-            let text = format!(
-                "adding zones to pool {} removes running nodes, although its bounds are not lowered",
-                change.name
-            );
-            let cause = change.size_causes().next();
-            let place = cause.map_or(change.place, |cause| cause.place);
-            locate(shoot.item, place, &change.name, text)
-        }
-    };
-    let (entry, kind) = (&mut described.entry, assessed.risk.kind());
-    (entry.section, entry.marker) = (category, EntryMarker::Warning);
-    entry.add_detail("risk", Some(kind.code().to_owned()));
-    entry.add_detail(
-        "accepted",
-        describe_acceptance(context, kind, &assessed.decision),
-    );
-    described
 }
 
 fn describe_pool<'a>(
@@ -215,6 +156,7 @@ fn describe_fleet<'a>(
         ..ReportEntry::new(Category::Nodes, heading, text)
     };
     entry.add_detail("note", explain_action(first));
+    entry.add_detail("surge", describe_shortfall(pools));
     let affected: Vec<_> = pools.iter().map(|pool| pool.affected_pool()).collect();
     entry.add_affected(&affected, context.sources, context.expand);
     let cause = &first.change.causes[0];

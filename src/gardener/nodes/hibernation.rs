@@ -1,0 +1,140 @@
+//! Whether an update hibernates a Shoot, now or by schedule, and what wakes it.
+
+use super::range::NodeRange;
+use super::state::ShootState;
+use crate::base::model::cron::{CronExpression, Recurrence};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::time::Time;
+use crate::base::source::Place;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Hibernation {
+    pub kind: HibernationKind,
+    pub wake: WakeUp,
+    /// The nodes that hibernating removes.
+    pub nodes: NodeRange,
+    /// Whether the Shoot sets `enabled: false`, which is often mistaken for a switch of the schedules.
+    pub is_marked_disabled: bool,
+    /// The edit that causes it.
+    pub place: Place,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum HibernationKind {
+    Now,
+    /// The schedules gain a `start`, or lose an `end`.
+    Scheduled {
+        /// When the nodes are first removed. `None` if that cannot be determined.
+        first: Option<Time>,
+        recurrence: Recurrence,
+    },
+    /// The schedules only lose a `start` or gain an `end`, which adds no downtime.
+    LessOften,
+    /// No `start` remains.
+    Unscheduled,
+}
+
+/// What ends a hibernation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum WakeUp {
+    /// No schedule does.
+    Never,
+    /// A schedule does, at this time if it can be determined.
+    Scheduled(Option<Time>),
+}
+
+impl Hibernation {
+    /// Whether the Shoot is shut down at a time when it would otherwise run.
+    pub(crate) fn adds_downtime(&self) -> bool {
+        matches!(
+            self.kind,
+            HibernationKind::Now | HibernationKind::Scheduled { .. }
+        )
+    }
+}
+
+/// The `start` or the `end` of a schedule.
+struct ScheduledEvent<'a> {
+    field: Cursor<'a>,
+    location: &'a str,
+}
+
+impl ScheduledEvent<'_> {
+    fn expression(&self) -> Option<CronExpression> {
+        CronExpression::parse(*self.field.string())
+    }
+
+    fn next_after(&self, time: Time) -> Option<Time> {
+        self.expression()?.next_after(time, self.location)
+    }
+
+    fn is_among(&self, events: &[Self]) -> bool {
+        let words = |event: &Self| event.field.string().value.split_whitespace();
+        let mut candidates = events
+            .iter()
+            .filter(|event| event.location == self.location);
+        candidates.any(|event| words(event).eq(words(self)))
+    }
+}
+
+fn read_events<'a>(shoot: &ShootState<'a>, key: &str) -> Vec<ScheduledEvent<'a>> {
+    let events = shoot.spec("hibernation.schedules").list(|schedule| {
+        let location = match *schedule.field("location").string() {
+            "UTC" => "",
+            location => location,
+        };
+        let field = schedule.field(key);
+        field.is_set().then_some(ScheduledEvent { field, location })
+    });
+    events.value.into_iter().flatten().collect()
+}
+
+/// Returns an immediate hibernation, a change of the schedules, or both.
+pub(crate) fn compare_hibernation<'a>(
+    old: &ShootState<'a>,
+    new: &ShootState<'a>,
+    now: Time,
+) -> Vec<Hibernation> {
+    let (old_starts, starts) = (read_events(old, "start"), read_events(new, "start"));
+    let (old_ends, ends) = (read_events(old, "end"), read_events(new, "end"));
+    let enabled = new.spec("hibernation.enabled");
+    let build = |kind, from: Option<Time>, sized: &ShootState<'a>, field| Hibernation {
+        kind,
+        wake: if ends.is_empty() {
+            WakeUp::Never
+        } else {
+            WakeUp::Scheduled(ends.iter().filter_map(|end| end.next_after(from?)).min())
+        },
+        nodes: sized.pools.iter().map(|pool| pool.size).sum(),
+        is_marked_disabled: *enabled.boolean() == Some(false),
+        place: new.place(field),
+    };
+    let mut changes = Vec::new();
+    if new.is_hibernated() && !old.is_hibernated() {
+        changes.push(build(HibernationKind::Now, Some(now), old, enabled));
+    }
+    let added_start = starts.iter().find(|start| !start.is_among(&old_starts));
+    let added_end = ends.iter().find(|end| !end.is_among(&old_ends));
+    let loses_start = old_starts.iter().any(|start| !start.is_among(&starts));
+    let loses_end = old_ends.iter().any(|end| !end.is_among(&ends));
+    let edit = added_start.or(added_end);
+    let field = edit.map_or(new.spec("hibernation.schedules"), |event| event.field);
+    if added_start.is_some() || loses_end && !starts.is_empty() {
+        // A new start is the news, even if an existing one comes first.
+        let relevant = || {
+            let starts = starts.iter();
+            starts.filter(|start| added_start.is_none() || !start.is_among(&old_starts))
+        };
+        let first = relevant().filter_map(|start| start.next_after(now)).min();
+        let expressions = relevant().filter_map(ScheduledEvent::expression);
+        let recurrence = expressions.map(CronExpression::recurrence).min();
+        let recurrence = recurrence.unwrap_or(Recurrence::Other);
+        let kind = HibernationKind::Scheduled { first, recurrence };
+        changes.push(build(kind, first, new, field));
+    } else if loses_start && starts.is_empty() {
+        changes.push(build(HibernationKind::Unscheduled, Some(now), new, field));
+    } else if !starts.is_empty() && (loses_start || added_end.is_some()) {
+        changes.push(build(HibernationKind::LessOften, Some(now), new, field));
+    }
+    changes
+}

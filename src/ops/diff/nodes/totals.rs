@@ -1,0 +1,121 @@
+//! What the headline reports about nodes.
+
+use super::{NodePlan, PlannedHibernation, PlannedPool, ShootEvent, ShootPlan};
+use crate::base::model::cron::Recurrence;
+use crate::gardener::nodes::{HibernationKind, NodeAction, NodeRange, PoolRemoval, WakeUp};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NodeTotals {
+    pub replaced: NodeRange,
+    pub updated_in_place: NodeRange,
+    /// The nodes that shrinking pools lose. Removed pools and hibernations are counted separately.
+    pub removed: NodeRange,
+    /// The pools whose nodes may be replaced.
+    pub unknown_pools: usize,
+    pub removed_pools: Vec<RemovedPoolName>,
+    /// The Shoots that hibernate at once, as `namespace/name`.
+    pub hibernated: Vec<String>,
+    /// The Shoots that get a schedule with additional downtime.
+    pub scheduled: Vec<ScheduledShoot>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct RemovedPoolName {
+    pub shoot: String,
+    pub pool: String,
+    pub is_scaled_to_zero: bool,
+}
+
+impl RemovedPoolName {
+    pub(crate) fn new(shoot: &ShootPlan<'_>, removal: &PoolRemoval) -> Self {
+        Self {
+            shoot: shoot.item.object.qualified(),
+            pool: removal.name.clone(),
+            is_scaled_to_zero: removal.is_scaled_to_zero,
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ScheduledShoot {
+    pub shoot: String,
+    pub recurrence: Recurrence,
+    /// Whether a schedule wakes it.
+    pub wakes: bool,
+}
+
+impl NodeTotals {
+    pub(crate) fn is_disruptive(&self) -> bool {
+        let ranges = [self.replaced, self.updated_in_place, self.removed];
+        ranges.iter().any(|range| range.maximum > 0)
+            || self.unknown_pools > 0
+            || !self.removed_pools.is_empty()
+            || !self.hibernated.is_empty()
+            || !self.scheduled.is_empty()
+    }
+
+    pub(crate) fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
+        let shoot = planned.shoot.item.object.qualified();
+        match planned.change.kind {
+            HibernationKind::Now => self.hibernated.push(shoot),
+            HibernationKind::Scheduled { recurrence, .. } => self.scheduled.push(ScheduledShoot {
+                shoot,
+                recurrence,
+                wakes: planned.change.wake != WakeUp::Never,
+            }),
+            HibernationKind::LessOften | HibernationKind::Unscheduled => {}
+        }
+    }
+
+    pub(crate) fn merge(&mut self, other: &Self) {
+        self.replaced += other.replaced;
+        self.updated_in_place += other.updated_in_place;
+        self.removed += other.removed;
+        self.unknown_pools += other.unknown_pools;
+        self.removed_pools.extend_from_slice(&other.removed_pools);
+        self.hibernated.extend_from_slice(&other.hibernated);
+        self.scheduled.extend_from_slice(&other.scheduled);
+    }
+}
+
+/// Counts only nodes.
+impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
+    fn from_iter<I: IntoIterator<Item = PlannedPool<'a>>>(pools: I) -> Self {
+        let mut totals = Self::default();
+        for PlannedPool { change, .. } in pools {
+            totals.removed += change.removed_nodes();
+            match change.action {
+                NodeAction::Roll => totals.replaced += change.nodes,
+                NodeAction::InPlace => totals.updated_in_place += change.nodes,
+                NodeAction::Unknown => totals.unknown_pools += 1,
+                NodeAction::Create | NodeAction::Delete | NodeAction::None => {}
+            }
+        }
+        totals
+    }
+}
+
+impl<'a> NodePlan<'a> {
+    /// Leaves out deleted Shoots, which the headline counts instead of their nodes.
+    pub(crate) fn totals(&'a self) -> NodeTotals {
+        let keeps_nodes = |pool: &PlannedPool<'_>| {
+            !matches!(pool.shoot.event, ShootEvent::Deleted(_))
+                && pool.change.sizes()[1].maximum > 0
+        };
+        let mut totals: NodeTotals = self.pools().filter(keeps_nodes).collect();
+        for plan in &self.shoots {
+            for removal in &plan.removed_pools {
+                totals
+                    .removed_pools
+                    .push(RemovedPoolName::new(plan, removal));
+            }
+            for change in &plan.hibernations {
+                totals.add_hibernation(PlannedHibernation {
+                    shoot: plan,
+                    change,
+                });
+            }
+        }
+        totals
+    }
+}

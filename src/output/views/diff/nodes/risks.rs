@@ -1,0 +1,160 @@
+//! Describes the risks of the node plan.
+
+use super::effects::{describe_removed_pools, describe_totals, name_shoots};
+use super::{NodeEntry, describe_fleet};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::join_with_and;
+use crate::base::source::Place;
+use crate::gardener::nodes::{DeletionObstacle, NodeRange};
+use crate::ops::assessment::{AssessedNodeRisk, Category};
+use crate::ops::diff::{NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan};
+use crate::output::views::diff::context::ReportContext;
+use crate::output::views::diff::messages::object_name;
+use crate::output::views::diff::risks::describe_acceptance;
+use crate::output::views::diff::{EntryMarker, ReportEntry};
+
+pub(in crate::output::views::diff) fn describe_risk<'a>(
+    context: ReportContext<'_>,
+    category: Category,
+    assessed: &AssessedNodeRisk<'a>,
+) -> NodeEntry<'a> {
+    let locate =
+        |object: &'a DecodedObject<'a>, place: Place, anchor: &str, text: String| NodeEntry {
+            entry: ReportEntry {
+                location: context.location(Some(place)),
+                ..ReportEntry::new(category, object_name(object), text)
+            },
+            object,
+            place,
+            anchor: anchor.to_owned(),
+        };
+    // An entry about any number of Shoots lists them, instead of having one as its heading.
+    let summarize = |first: &'a ShootPlan<'a>, place: Place, anchor: &str, text: String| {
+        let mut described = locate(first.item, place, anchor, text);
+        let entry = &mut described.entry;
+        entry.object.clear();
+        // The text names a single Shoot or pool, except for these risks.
+        if assessed.pools.len() > 1
+            || matches!(
+                assessed.risk,
+                NodeRisk::Replacement(_) | NodeRisk::ImageRollback(..)
+            )
+        {
+            entry.add_affected(&assessed.pools, context.sources, context.expand);
+        }
+        described
+    };
+    let name_all = |shoots: &[&ShootPlan<'_>]| {
+        let names = shoots.iter().map(|shoot| shoot.item.object.qualified());
+        name_shoots(&names.collect::<Vec<_>>())
+    };
+    let needs_approval = |effect: String| format!("the change {effect}, which needs approval");
+    let mut described = match &assessed.risk {
+        NodeRisk::ProfileRollout(pools) => {
+            describe_fleet(context, pools, pools[0].shoot.changed_profile)
+        }
+        NodeRisk::Hibernation(group) => {
+            let mut totals = NodeTotals::default();
+            for planned in group {
+                totals.add_hibernation(*planned);
+            }
+            let text = needs_approval(join_with_and(&describe_totals(&totals)));
+            let anchor = if totals.hibernated.is_empty() {
+                "schedules"
+            } else {
+                ""
+            };
+            summarize(group[0].shoot, group[0].change.place, anchor, text)
+        }
+        NodeRisk::Replacement(pools) => {
+            let totals = NodeTotals {
+                removed: NodeRange::default(),
+                ..pools.iter().copied().collect()
+            };
+            let text = needs_approval(join_with_and(&describe_totals(&totals)));
+            summarize(pools[0].shoot, pools[0].change.causes[0].place, "", text)
+        }
+        NodeRisk::RemovedShoots(shoots) => {
+            let text = needs_approval(format!("deletes {}", name_all(shoots)));
+            summarize(shoots[0], shoots[0].place, "", text)
+        }
+        NodeRisk::RemovedPools(pools) => {
+            let names = pools
+                .iter()
+                .map(|pool| RemovedPoolName::new(pool.shoot, pool.removal));
+            let effects = describe_removed_pools(&names.collect::<Vec<_>>());
+            let (text, first) = (needs_approval(join_with_and(&effects)), pools[0]);
+            summarize(first.shoot, first.removal.place, &first.removal.name, text)
+        }
+        NodeRisk::RejectedDeletion(obstacle, shoots) => {
+            let (reason, help) = explain_obstacle(*obstacle);
+            let text = format!(
+                "the API server rejects the deletion of {}: {reason}",
+                name_all(shoots)
+            );
+            let mut described = summarize(shoots[0], shoots[0].place, "", text);
+            described.entry.add_detail("help", Some(help.to_owned()));
+            described
+        }
+        NodeRisk::ImageRollback(rollback, pools) => {
+            let (image, running, written) = (&rollback.image, &rollback.running, &rollback.written);
+            let text = format!(
+                "the manifest is behind maintenance, and rolls {image} back from {running} to {written}"
+            );
+            let PlannedPool { shoot, change } = pools[0];
+            let mut causes = change.causes.iter();
+            let cause = causes.find(|cause| cause.field == "machine.image.version");
+            let place = cause.map_or(change.place, |cause| cause.place);
+            let mut described = summarize(shoot, place, &change.name, text);
+            let help = format!("set the version to {running}");
+            described.entry.add_detail("help", Some(help));
+            described
+        }
+        NodeRisk::RenamedShoot { deleted, created } => {
+            let name = created.item.object.qualified();
+            let text =
+                format!("renaming it to {name} deletes the cluster and creates an empty one");
+            locate(deleted.item, created.place, "", text)
+        }
+        NodeRisk::RenamedPool { deleted, created } => {
+            let (old_name, new_name) = (&deleted.change.name, &created.change.name);
+            let text = format!(
+                "replacing pool {old_name} with {new_name} is not a rolling update: the old nodes \
+                 are drained together, regardless of `maxUnavailable`"
+            );
+            locate(deleted.shoot.item, created.change.place, old_name, text)
+        }
+        NodeRisk::ShrinkingZone(PlannedPool { shoot, change }) => {
+            let text = format!(
+                "adding zones to pool {} removes running nodes, although its bounds are not lowered",
+                change.name
+            );
+            let cause = change.size_causes().next();
+            let place = cause.map_or(change.place, |cause| cause.place);
+            locate(shoot.item, place, &change.name, text)
+        }
+    };
+    let (entry, kind) = (&mut described.entry, assessed.risk.kind());
+    (entry.section, entry.marker) = (category, EntryMarker::Warning);
+    entry.add_detail("risk", Some(kind.code().to_owned()));
+    entry.add_detail(
+        "accepted",
+        describe_acceptance(context, kind, &assessed.decision),
+    );
+    described
+}
+
+/// Returns the reason, and what to do about it.
+fn explain_obstacle(obstacle: DeletionObstacle) -> (&'static str, &'static str) {
+    match obstacle {
+        DeletionObstacle::NoConfirmation => (
+            "it is not confirmed",
+            "first add the annotation `confirmation.gardener.cloud/deletion: \"true\"`, and remove \
+             the manifest in a later change",
+        ),
+        DeletionObstacle::Migration => (
+            "the control plane is migrating to another Seed",
+            "remove the manifest once the migration has succeeded",
+        ),
+    }
+}
