@@ -3,13 +3,14 @@
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::risk::PoolRegression;
 use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
-use crate::analysis::forecast::{FlavorValues, Harm, VersionMove};
+use crate::analysis::forecast::{Component, FlavorValues, Harm, VersionMove};
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
 };
-use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
+use crate::gardener::maintenance::{ExcludedTargets, MaintainedPool, PoolImage, just_after};
 use crate::gardener::shoot::RejectionCause;
 
 pub(super) fn describe_regression<'a>(
@@ -22,7 +23,7 @@ pub(super) fn describe_regression<'a>(
         kind: located.regression.harm.kind(),
         date: located.regression.date,
         effect: describe_effect(located),
-        reason: describe_reason(located),
+        reason: describe_reason(located, profile),
         place: entries
             .first()
             .and_then(|entry| find_version(profile, entry)),
@@ -104,7 +105,10 @@ fn describe_flavors(flavors: &[FlavorValues<'_>], other: &[FlavorValues<'_>]) ->
 }
 
 /// Returns why it happens, unless the effect says that already.
-fn describe_reason(located: &PoolRegression<'_>) -> Option<String> {
+fn describe_reason<'a>(
+    located: &PoolRegression<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<String> {
     let describe_replacement = |old: &[(&str, &str)], new: Option<&[(&str, &str)]>| {
         let (old, new) = match (old, new) {
             ([(field, old)], Some([(same, new)])) if field == same => {
@@ -130,8 +134,9 @@ fn describe_reason(located: &PoolRegression<'_>) -> Option<String> {
         Harm::WindowRejected(..) => {
             "the API server rejects the updated Shoot, so the window changes no version".to_owned()
         }
-        Harm::UpdateFails(_, fault) | Harm::NoUpgradePath(_, fault) => {
-            describe_missing_upgrade_path(*fault, QuoteStyle::Plain)
+        Harm::UpdateFails(update, fault) | Harm::NoUpgradePath(update, fault) => {
+            let excluded = find_excluded_targets(located, *update, profile);
+            explain_missing_upgrade_path(*fault, excluded.as_ref(), QuoteStyle::Plain)
         }
         Harm::ConsecutiveUpgrades(first, _) => {
             format!("{} has expired by then, or does within a day", first.to?)
@@ -147,6 +152,27 @@ fn describe_reason(located: &PoolRegression<'_>) -> Option<String> {
         | Harm::ForcedUpgrade(_)
         | Harm::FlavorChanged(..) => return None,
     })
+}
+
+fn find_excluded_targets<'a>(
+    located: &PoolRegression<'a>,
+    update: VersionMove<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<ExcludedTargets<'a>> {
+    let time = located
+        .regression
+        .date
+        .map_or(profile.offer.now, just_after);
+    let (maintenance, (name, version)) = (&profile.maintenance, update.from);
+    let Component::Image(_) = update.component else {
+        return maintenance.find_excluded_kubernetes(version, time);
+    };
+    // Earlier windows may have updated the pool to the version that has no upgrade path.
+    let pool = MaintainedPool {
+        image: Some(PoolImage { name, version }),
+        ..located.pool()?.clone()
+    };
+    maintenance.find_excluded_images(pool, located.cluster.kubernetes, time)
 }
 
 /// Returns `Kubernetes 1.33.7 to 1.34.4`.

@@ -1,12 +1,12 @@
 //! Describes maintenance updates and their causes. Shared by rules and command output.
 
-use crate::analysis::messages::{QuoteStyle, format_date};
+use crate::analysis::messages::{QuoteStyle, format_date, group_by_key};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{
-    Absence, CandidateExclusion, CandidateSkipReason, ImageFilter, InPlaceFault, MaintainedPool,
-    Strategy, UpdateCause, UpdateFailure, UpdateScope,
+    Absence, CandidateExclusion, CandidateSkipReason, ExcludedTargets, ImageFilter, InPlaceFault,
+    MaintainedPool, Strategy, UpdateCause, UpdateFailure, UpdateScope,
 };
 
 /// The most recent classification change before `now`.
@@ -69,15 +69,46 @@ pub(crate) fn describe_cause(
     }
 }
 
+/// The number of reasons that explain a missing upgrade path.
+const MAX_EXCLUSIONS: usize = 3;
+
+/// Like [`describe_missing_upgrade_path`], and names the newer versions that are ruled out.
+pub(crate) fn explain_missing_upgrade_path(
+    fault: UpdateFailure,
+    excluded: Option<&ExcludedTargets<'_>>,
+    names: QuoteStyle,
+) -> String {
+    let Some(excluded) = excluded.filter(|_| fault != UpdateFailure::NotAVersion) else {
+        return describe_missing_upgrade_path(fault, names);
+    };
+    let context = PoolContext {
+        pool: excluded.pool.as_ref(),
+        kubernetes: excluded.kubernetes,
+        names,
+    };
+    let reasons = excluded
+        .versions
+        .iter()
+        .map(|(version, exclusion)| (exclusion, *version));
+    let reasons = group_by_key(reasons).into_iter().take(MAX_EXCLUSIONS);
+    let reasons = reasons.map(|(exclusion, versions)| {
+        let predicate = context.describe_exclusion(exclusion, false, excluded.strategy);
+        format!("{} {predicate}", names.format_name(versions[0]))
+    });
+    match (reasons.collect::<Vec<_>>().join("; "), &excluded.pool) {
+        (reasons, Some(_)) if reasons.is_empty() => "the profile has no newer version".to_owned(),
+        (reasons, None) if reasons.is_empty() => describe_missing_upgrade_path(fault, names),
+        (reasons, _) => format!("no newer version is eligible: {reasons}"),
+    }
+}
+
 /// Explains why a forced update has no target, as a clause.
 pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteStyle) -> String {
     match fault {
         UpdateFailure::NoHigherMinor => {
-            "the profile has no newer patch or minor version to update to".to_owned()
+            "the profile has no eligible newer version with the same major version".to_owned()
         }
-        UpdateFailure::NoHigherMajor => {
-            "the profile has no newer patch, minor or major version to update to".to_owned()
-        }
+        UpdateFailure::NoHigherMajor => "the profile has no eligible newer version".to_owned(),
         UpdateFailure::CannotForce => format!(
             "the profile has no newer version that is eligible under update strategy {}",
             names.format_name("major")

@@ -179,19 +179,14 @@ pub fn report_error<'a>(
             &forbidden_profile_move::RULE,
             forbidden_profile_move::report(view, reason),
         ),
-        ShootErrorReason::KubernetesVersion {
-            state,
-            supported,
-            preview,
-            ..
-        } => match state {
+        ShootErrorReason::KubernetesVersion { state, .. } => match state {
             Some((state, _)) => (
                 &inactive_kubernetes_version::RULE,
-                inactive_kubernetes_version::report(view, *state, supported, preview)?,
+                inactive_kubernetes_version::report(view, *state)?,
             ),
             None => (
                 &unknown_kubernetes_version::RULE,
-                unknown_kubernetes_version::report(view, supported, preview),
+                unknown_kubernetes_version::report(view),
             ),
         },
         ShootErrorReason::UnreadableControlPlane => (

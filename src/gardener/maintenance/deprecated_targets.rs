@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::Maintenance;
+use crate::base::model::version::Version;
 use crate::gardener::maintenance::sweep::{ExpirationOutcome, ExpiringVersion};
+use crate::gardener::maintenance::{Maintenance, Strategy, UpdateScope};
 
 /// An automatic update from supported versions to a deprecated one, for one group of worker pools.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +31,17 @@ pub struct AffectedPoolFilter<'t> {
     pub in_place: bool,
 }
 
+/// Why maintenance selects a deprecated version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DeprecatedTargetReason<'t> {
+    /// Patch versions come first, and a later window updates to this supported version.
+    PatchFirst(&'t str),
+    /// No newer supported version is within this scope, which is `Everything` if there is none at all.
+    NoSupported(UpdateScope),
+    /// The pools cannot use the newer supported versions within the scope of the update strategy.
+    Incompatible,
+}
+
 /// Tracks the possible worker pools of a version and which of them are updated.
 #[derive(Default)]
 struct PoolCount<'t> {
@@ -47,6 +59,91 @@ impl<'t> Maintenance<'_, '_, 't> {
             self.add_deprecated_image_targets(image, now, &mut targets);
         }
         targets
+    }
+
+    pub(crate) fn explain_deprecated_target(
+        &self,
+        target: &DeprecatedTarget<'t>,
+        now: Time,
+    ) -> DeprecatedTargetReason<'t> {
+        let profile = self.matcher.profile();
+        let is_supported = |state| state == Classification::Supported;
+        let (reach, versions): (_, Vec<_>) = match target.image {
+            None => {
+                let listed = profile
+                    .kubernetes_versions
+                    .iter()
+                    .zip(&self.kubernetes_numbers);
+                let versions = listed
+                    .map(|(entry, number)| (*number, is_supported(entry.classification_at(now))));
+                (UpdateScope::Minor, versions.collect())
+            }
+            Some(image) => {
+                if let Some(next) = self.find_later_target(image, target, now) {
+                    return DeprecatedTargetReason::PatchFirst(next);
+                }
+                let range = self.matcher.range_of(image);
+                let versions = range.map(|index| {
+                    (
+                        self.numbers[index],
+                        is_supported(self.matcher.current(index, now)),
+                    )
+                });
+                let strategy = Strategy::of(*profile.machine_images[image].update_strategy);
+                (strategy.reach(), versions.collect())
+            }
+        };
+        let Some(&(Some(deprecated), _)) = versions.get(target.to) else {
+            return DeprecatedTargetReason::NoSupported(reach);
+        };
+        let supported = versions
+            .iter()
+            .filter_map(|(number, is_supported)| number.filter(|_| *is_supported));
+        let newer: Vec<Version<'_>> = supported.filter(|number| *number > deprecated).collect();
+        let is_reached = |number: &Version<'_>| match reach {
+            UpdateScope::Minor => {
+                (number.major, number.minor) == (deprecated.major, deprecated.minor)
+            }
+            UpdateScope::Major => number.major == deprecated.major,
+            UpdateScope::Everything => true,
+        };
+        if newer.iter().any(is_reached) || target.only != AffectedPoolFilter::default() {
+            DeprecatedTargetReason::Incompatible
+        } else if newer.is_empty() {
+            DeprecatedTargetReason::NoSupported(UpdateScope::Everything)
+        } else {
+            DeprecatedTargetReason::NoSupported(reach)
+        }
+    }
+
+    /// The supported version to which some affected pool moves on from the deprecated one.
+    fn find_later_target(
+        &self,
+        image: usize,
+        target: &DeprecatedTarget<'t>,
+        now: Time,
+    ) -> Option<&'t str> {
+        let (deprecated, only) = (self.matcher.range_of(image).start + target.to, &target.only);
+        let mut machines = self.group_machine_types(image);
+        machines.retain(|group| only.machines.is_empty() || only.machines.contains(&group[0]));
+        let mut kubelets = self.group_kubelets(image);
+        kubelets.retain(|group| {
+            only.kubernetes.is_empty()
+                || group
+                    .versions
+                    .iter()
+                    .any(|version| only.kubernetes.contains(version))
+        });
+        let mut pools = machines.iter().flat_map(|group| {
+            kubelets
+                .iter()
+                .map(|kubelet| (group[0], kubelet.representative))
+        });
+        pools.find_map(|(machine, kubelet)| {
+            let outcome = self.simulate_pool(deprecated, machine, kubelet, only.in_place, now)?;
+            let update = outcome.moves()?;
+            (update.state? == Classification::Supported).then_some(update.to)
+        })
     }
 
     fn deprecated_kubernetes_targets(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {

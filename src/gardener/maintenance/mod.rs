@@ -8,6 +8,7 @@ mod choose;
 mod cluster;
 mod dead_ends;
 mod deprecated_targets;
+mod excluded_targets;
 mod image;
 mod kubernetes;
 mod plan_cache;
@@ -27,7 +28,9 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{self, IndexedMachineType, Matcher};
 
 pub use dead_ends::{DeadEndVersion, StuckOn, Transition};
+pub(crate) use deprecated_targets::DeprecatedTargetReason;
 pub use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
+pub(crate) use excluded_targets::ExcludedTargets;
 pub use image::{CandidateExclusion, ImageFilter, ImageStep, ImagesFault, InPlaceFault};
 pub use kubernetes::KubernetesStep;
 pub use plan_cache::PlanCache;

@@ -1,6 +1,9 @@
 //! Decides whether the Shoots whose manifests are removed are really deleted.
 
+use std::collections::HashMap;
+
 use crate::analysis::landscape::DecodedObject;
+use crate::base::model::object::ObjectKind;
 use crate::gardener::apply::field_at;
 use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
 use crate::ops::diff::DeletionOutcome;
@@ -11,6 +14,14 @@ const KEEP_ANNOTATIONS: [(&str, &str); 3] = [
     ("helm.sh/resource-policy", "keep"),
     ("argocd.argoproj.io/sync-options", "Prune=false"),
 ];
+
+/// A Shoot that may outlive its manifest, and so still uses the entries of its profile.
+#[derive(Clone, Copy)]
+pub(super) struct UndeletedShoot<'a> {
+    pub manifest: &'a DecodedObject<'a>,
+    /// The stored Shoot, or else the manifest.
+    pub content: &'a DecodedObject<'a>,
+}
 
 pub(super) fn decide_deletion(
     manifest: &DecodedObject<'_>,
@@ -41,4 +52,24 @@ fn is_kept_by_deployer(manifest: &DecodedObject<'_>) -> bool {
         let mut options = annotations.field(key).string().value.split(',');
         options.any(|option| option.trim() == value)
     })
+}
+
+pub(super) fn find_undeleted_shoots<'a>(
+    removed: impl Iterator<Item = &'a DecodedObject<'a>>,
+    exports: &'a [DecodedObject<'a>],
+) -> Vec<UndeletedShoot<'a>> {
+    let removed: Vec<_> = removed
+        .filter(|old| old.object.kind == ObjectKind::Shoot)
+        .collect();
+    if removed.is_empty() {
+        return Vec::new();
+    }
+    let exports: HashMap<_, _> = exports.iter().map(|item| (item.key(), item)).collect();
+    let undeleted = removed.into_iter().filter_map(|manifest| {
+        let export = exports.get(&manifest.key()).copied();
+        let content = export.unwrap_or(manifest);
+        (decide_deletion(manifest, export) != DeletionOutcome::Confirmed)
+            .then_some(UndeletedShoot { manifest, content })
+    });
+    undeleted.collect()
 }

@@ -247,6 +247,12 @@ fn compare<T>(
         new: &new_side,
         context: &shared,
         stored_shoots: stored_shoots::index_shoots(&shoots),
+        undeleted_shoots: deletions::find_undeleted_shoots(
+            pairs
+                .iter()
+                .filter_map(|pair| pair.old.filter(|_| pair.new.is_none())),
+            &exports,
+        ),
         snapshots: [&old_side, &new_side]
             .map(|side| Snapshot::new(side, &shared, sources, &settings.provider_rules)),
         sources,

@@ -24,6 +24,7 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
+use crate::ops::diff::deletions::UndeletedShoot;
 use crate::ops::diff::field_edits::add_field_edits;
 use crate::ops::diff::inherited::{self, compare_names};
 use crate::ops::diff::question::OpenQuestion;
@@ -142,6 +143,7 @@ pub(super) struct ComparedRevisions<'a> {
     /// The old and the new revision.
     pub snapshots: [Snapshot<'a>; 2],
     pub stored_shoots: StoredShoots<'a>,
+    pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
 }
@@ -180,6 +182,23 @@ impl<'a> ComparedRevisions<'a> {
         let [_, after] = &self.snapshots;
         let position = after.index().referred_by(item)?;
         after.objects().get(position).copied()
+    }
+
+    /// The Shoots that keep using a profile although their manifests are removed.
+    fn undeleted_users(
+        &self,
+        profile: ObjectPair<'a>,
+    ) -> impl Iterator<Item = ReferencingShoot<'a>> {
+        let id = profile.old.map(DecodedObject::object_id);
+        let users = self.undeleted_shoots.iter().filter(move |shoot| {
+            let used = self.snapshots[0].profile_for(shoot.manifest);
+            used.is_ok_and(|used| Some(used.item.object_id()) == id)
+        });
+        users.map(|shoot| ReferencingShoot {
+            old: shoot.content,
+            new: shoot.content,
+            changed: false,
+        })
     }
 
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
@@ -250,7 +269,7 @@ impl<'a> ComparedRevisions<'a> {
             Some(ObjectComparison {
                 pair,
                 item,
-                users: users.collect(),
+                users: users.chain(self.undeleted_users(pair)).collect(),
                 orphans: orphans.into_iter().flatten().filter_map(as_user).collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
@@ -283,8 +302,9 @@ impl<'a> ComparedRevisions<'a> {
             };
             let pair = pairs_by_id.get(child).map_or(unchanged, |pair| **pair);
             // A changed child is already listed. One without entries or Shoots is unaffected.
-            let is_relevant =
-                !inherited::child_entries(uses.item).is_empty() || !uses.shoots.is_empty();
+            let is_relevant = !inherited::child_entries(uses.item).is_empty()
+                || !uses.shoots.is_empty()
+                || self.undeleted_users(pair).next().is_some();
             if pair.state == ChangeState::Same && is_relevant {
                 jobs.extend(prepare(pair));
             }

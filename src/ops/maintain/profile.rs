@@ -1,7 +1,7 @@
 //! Finds the classification changes and missing upgrade paths of a profile.
 
 use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
@@ -40,7 +40,7 @@ pub(super) fn forecast_profile<'v>(
         stuck: maintenance
             .dead_ends(now, range.1)
             .into_iter()
-            .map(|dead_end| report_missing_path(maintenance, dead_end))
+            .map(|dead_end| report_missing_path(maintenance, dead_end, now))
             .collect(),
         range,
     }
@@ -52,13 +52,15 @@ pub(crate) fn find_missing_upgrade_paths<'v>(
     now: Time,
 ) -> impl Iterator<Item = MissingUpgradePath<'v>> {
     let dead_ends = maintenance.dead_ends(now, Time::MAX).into_iter();
-    dead_ends.map(|dead_end| report_missing_path(maintenance, dead_end))
+    dead_ends.map(move |dead_end| report_missing_path(maintenance, dead_end, now))
 }
 
 fn report_missing_path<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     dead_end: DeadEndVersion<'v>,
+    now: Time,
 ) -> MissingUpgradePath<'v> {
+    let excluded = maintenance.explain_dead_end(&dead_end, now);
     let matcher = maintenance.matcher();
     let (image, version, machine_types, kubernetes, in_place) = match dead_end.on {
         StuckOn::Kubernetes(index) => {
@@ -89,7 +91,7 @@ fn report_missing_path<'v>(
         kubernetes,
         in_place,
         fault: dead_end.fault,
-        reason: describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain),
+        reason: explain_missing_upgrade_path(dead_end.fault, excluded.as_ref(), QuoteStyle::Plain),
     }
 }
 

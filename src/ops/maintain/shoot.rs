@@ -3,7 +3,7 @@
 use super::admission::reject_window;
 use crate::analysis::forecast::{ForecastSubject, ForecastWindow};
 use crate::analysis::messages::maintenance::{
-    self, PoolContext, describe_missing_upgrade_path, last_transition, next_expiration,
+    self, PoolContext, explain_missing_upgrade_path, last_transition, next_expiration,
 };
 use crate::analysis::messages::{QuoteStyle, artifacts, format_date};
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -14,9 +14,9 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::{
-    Absence, CandidateExclusion, Cluster, ForcedUpdateScope, ImageFilter, ImagesFault,
-    InPlaceFault, KubernetesStep, MaintainedPool, Maintenance, NoUpdateReason, Outcome,
-    SimulatedWindow, Strategy, UpdateCause, UpdateMethod, UpdateScope, VersionUpdate,
+    Absence, CandidateExclusion, Cluster, ExcludedTargets, ForcedUpdateScope, ImageFilter,
+    ImagesFault, InPlaceFault, KubernetesStep, MaintainedPool, Maintenance, NoUpdateReason,
+    Outcome, SimulatedWindow, Strategy, UpdateCause, UpdateMethod, UpdateScope, VersionUpdate,
 };
 use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
@@ -292,7 +292,7 @@ impl<'v> WindowReporter<'_, 'v> {
     /// Explains an outcome. `missing_artifact` is set if the target has no image reference.
     fn explain_outcome(
         &self,
-        row: &VersionRow<'_, '_>,
+        row: &VersionRow<'_, 'v>,
         missing_artifact: Option<&lookup::MissingArtifact>,
     ) -> String {
         let outcome = match row.outcome {
@@ -319,7 +319,11 @@ impl<'v> WindowReporter<'_, 'v> {
             Outcome::Fails { cause, fault } => format!(
                 "{}, and {}",
                 self.explain_cause(row, cause),
-                describe_missing_upgrade_path(*fault, QuoteStyle::Plain)
+                explain_missing_upgrade_path(
+                    *fault,
+                    self.find_excluded_targets(row).as_ref(),
+                    QuoteStyle::Plain
+                )
             ),
         };
         let missing_artifact = missing_artifact.map(|missing| {
@@ -329,6 +333,20 @@ impl<'v> WindowReporter<'_, 'v> {
             )
         });
         reason + &missing_artifact.unwrap_or_default()
+    }
+
+    fn find_excluded_targets(&self, row: &VersionRow<'_, 'v>) -> Option<ExcludedTargets<'v>> {
+        let (maintenance, window) = (self.maintenance, row.window);
+        match row.component {
+            ShootComponent::Kubernetes => {
+                maintenance.find_excluded_kubernetes(row.version, window.at)
+            }
+            ShootComponent::Image(..) => maintenance.find_excluded_images(
+                row.pool?.1.clone(),
+                window.cluster.kubernetes,
+                window.at,
+            ),
+        }
     }
 
     /// Explains why an update is forced.

@@ -38,7 +38,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // An exact lookup misses a different spelling of the same version.
     let equivalent = Version::parse(wanted)
         .and_then(|wanted| versions().find(|version| Version::parse(version) == Some(wanted)));
-    let help = match (equivalent, near(wanted, versions())) {
+    let active = || {
+        let entries = image.versions.iter().map(|version| &version.expirable);
+        let entries =
+            entries.filter(|entry| entry.classification_at(view.settings.now).is_active());
+        entries.map(|entry| *entry.version)
+    };
+    let help = match (equivalent, near(wanted, active())) {
         (Some(intended), _) => format!("write it exactly as it is listed: `{intended}`"),
         (None, Some(intended)) => format!("did you mean `{intended}`?"),
         (None, None) => {
@@ -52,7 +58,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .also(image.versions.span, "the image's versions are listed here")
         .help(help)
         .needs(paths::MACHINE_IMAGES);
-    let intended = equivalent.or_else(|| messages::unique_closest_match(wanted, versions()));
+    let intended = equivalent.or_else(|| messages::unique_closest_match(wanted, active()));
     let old = Spanned::new(wanted, version.span);
     reporter.report(edit::add_name_fix(report, view.item.text, old, intended));
 }

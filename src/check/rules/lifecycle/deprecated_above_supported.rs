@@ -2,7 +2,9 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
-use crate::gardener::maintenance::{AffectedPoolFilter, DeprecatedTarget, Maintenance};
+use crate::gardener::maintenance::{
+    AffectedPoolFilter, DeprecatedTarget, DeprecatedTargetReason, Maintenance, UpdateScope,
+};
 use crate::gardener::matching::Matcher;
 
 rule!(
@@ -18,7 +20,8 @@ const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher else { return };
-    let withdrawn = Maintenance::new(matcher).withdrawn(view.settings.now);
+    let maintenance = Maintenance::new(matcher);
+    let withdrawn = maintenance.withdrawn(view.settings.now);
     let mut list_index = None;
     walk::version_lists(view.profile, |list, owner, versions| {
         // The list of Kubernetes versions comes first, then that of each image.
@@ -37,6 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(report(
                 matcher,
                 withdrawn,
+                maintenance.explain_deprecated_target(withdrawn, view.settings.now),
                 owner,
                 (to, &from),
                 &list.index(withdrawn.to),
@@ -49,6 +53,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report(
     matcher: &Matcher<'_, '_>,
     withdrawn: &DeprecatedTarget<'_>,
+    reason: DeprecatedTargetReason<'_>,
     owner: VersionOwner<'_>,
     (to, from): (&ExpirableVersion<'_>, &[&ExpirableVersion<'_>]),
     path: &Path<'_>,
@@ -59,13 +64,33 @@ fn report(
         "clusters"
     };
     let names = messages::quoted_short_list(from.iter().map(|version| *version.version), NAMED);
-    let reason = if withdrawn.only == AffectedPoolFilter::default() {
-        "because there is no newer supported version".to_owned()
-    } else {
-        format!(
-            "because no newer supported version is compatible with pools {}",
-            describe_affected_pools(matcher, &withdrawn.only)
-        )
+    let pools = match describe_affected_pools(matcher, &withdrawn.only) {
+        phrase if phrase.is_empty() => "these pools".to_owned(),
+        phrase => format!("pools {phrase}"),
+    };
+    let (reason, addition) = match reason {
+        DeprecatedTargetReason::PatchFirst(next) => (
+            format!(
+                "because patch versions come first; {pools} reach {} only in a later window",
+                messages::quoted(next)
+            ),
+            "patch version",
+        ),
+        DeprecatedTargetReason::Incompatible => (
+            format!("because no newer supported version is compatible with {pools}"),
+            "version",
+        ),
+        DeprecatedTargetReason::NoSupported(scope) => {
+            let missing = match scope {
+                UpdateScope::Minor => "patch version",
+                UpdateScope::Major => "version with the same major version",
+                UpdateScope::Everything => "version",
+            };
+            (
+                format!("because there is no newer supported {missing}"),
+                missing,
+            )
+        }
     };
     let message = format!(
         "maintenance updates {subject} from {names} (supported) to the deprecated {}, {reason}",
@@ -73,10 +98,10 @@ fn report(
     );
     let mut report = FindingBuilder::new(to.version.span, path, message)
         .value(*to.version)
-        .help(
-            "add a newer supported version. If no Shoot runs the deprecated version, you can \
-             also expire it",
-        );
+        .help(format!(
+            "add a newer supported {addition}. If no Shoot runs the deprecated version, you can \
+             also expire it"
+        ));
     for version in from.iter().take(NAMED) {
         report = report.also(
             version.version.span,

@@ -1,7 +1,7 @@
 use std::collections::HashSet;
 
 use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
@@ -59,14 +59,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         })
         .collect();
     let mut reported = HashSet::new();
-    for dead_end in Maintenance::new(matcher).dead_ends(now, until) {
+    let maintenance = Maintenance::new(matcher);
+    for dead_end in maintenance.dead_ends(now, until) {
         let Some(date) = dead_end
             .date
             .filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
         else {
             continue;
         };
-        let (component, version, path, scope) = match dead_end.on {
+        let (component, version, path, scope) = match dead_end.on.clone() {
             StuckOn::Kubernetes(index) => {
                 let version = &profile.kubernetes_versions[index];
                 // The API server rejects an expiration date on the latest version.
@@ -109,11 +110,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
             }
         };
+        let excluded = maintenance.explain_dead_end(&dead_end, now);
         let message = format!(
             "{component} {} expires on {}, and maintenance will then fail{scope}: {}",
             *version.version,
             date.date(),
-            describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain)
+            explain_missing_upgrade_path(dead_end.fault, excluded.as_ref(), QuoteStyle::Plain)
         );
         reporter.report(
             FindingBuilder::new(version.because(), path, message)

@@ -2,9 +2,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
 use crate::base::model::path::FieldPath;
+use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
-use crate::base::yaml::NodeId;
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::check::rules::schema::lookup::{self, find_field_paths};
 use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, describe_consequence, select_problems};
@@ -133,6 +134,19 @@ fn report(
     if let Some(entry) = name.strip_prefix('-').filter(|entry| !entry.is_empty()) {
         return report.help(format!("a space is missing after `-`: write `- {entry}:`"));
     }
+    let above = find_field_above(tree, step, name);
+    if let Some((field, NodeValue::Null)) = above
+        && match field.shape {
+            Shape::Map(_) | Shape::Raw => true,
+            Shape::Object(inner) => inner.field(name).is_some(),
+            _ => false,
+        }
+    {
+        return report.help(format!(
+            "indent it: it belongs in `{}`, which is empty",
+            field.name
+        ));
+    }
     let fields = || step.object_type.fields.iter().map(|field| field.name);
     if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
@@ -164,7 +178,15 @@ fn report(
         let places = messages::quoted_list(places.iter().map(String::as_str));
         help = format!("a field with this name exists at {places}; ");
     }
-    if help.is_empty() && lookup::is_setting(view, step, name) {
+    let open_map = above.filter(|(field, value)| {
+        help.is_empty() && matches!(field.shape, Shape::Map(_)) && *value == NodeValue::Mapping
+    });
+    if let Some((field, _)) = open_map {
+        help = format!(
+            "indent it if it is an entry of `{}`, or else remove it",
+            field.name
+        );
+    } else if help.is_empty() && lookup::is_setting(view, step, name) {
         help.push_str(&format!(
             "provider settings belong in `{}.providerConfig`",
             step.path
@@ -178,6 +200,24 @@ fn report(
         help.push_str("remove it here");
     }
     report.help(help)
+}
+
+/// The nearest known field that is written before the unknown field `name`, with its value.
+fn find_field_above<'t>(
+    tree: &'t Tree<'_>,
+    step: &EnclosingObject,
+    name: &str,
+) -> Option<(&'static Field, NodeValue<'t>)> {
+    let before = tree
+        .entries(step.node)
+        .take_while(|entry| tree.key(entry.key) != name);
+    let known = before.filter_map(|entry| {
+        Some((
+            step.object_type.field(tree.key(entry.key))?,
+            tree.value(entry.value),
+        ))
+    });
+    known.last()
 }
 
 /// The path of a sibling field.

@@ -18,10 +18,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let Outcome::Fails { cause, fault } = update.outcome else {
             continue;
         };
-        let (obstacle, help) = (
-            maintenance::describe_missing_upgrade_path(*fault, QuoteStyle::Quoted),
-            upgrade_path_help(*fault),
-        );
+        let (obstacle, help) = (update.explain_failure(*fault), upgrade_path_help(*fault));
         let message = format!(
             "maintenance will fail for {}, which runs {}. This version must be replaced because \
              {}. However, {obstacle}",
@@ -29,13 +26,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             update.describe_version(),
             update.describe_cause(cause)
         );
-        let candidates = update.describe_excluded_versions();
-        let others = if candidates.is_empty() {
-            String::new()
-        } else {
-            format!(". Excluded versions: {}", candidates.join("; "))
-        };
-        let mut report = update.report(message).help(format!("{help}{others}"));
+        let mut report = update.report(message).help(help);
         if let Some(listed) = update.find_profile_entry(update.index) {
             report = view.label_in_profile(
                 report,

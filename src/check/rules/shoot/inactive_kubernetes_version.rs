@@ -14,8 +14,6 @@ rule!(
 pub(crate) fn report(
     view: &ErrorView<'_>,
     state: CurrentClassification<'_>,
-    supported: &[&str],
-    preview: &[&str],
 ) -> Option<FindingBuilder> {
     let version = view
         .catalog()
@@ -31,7 +29,7 @@ pub(crate) fn report(
         view.profile_name(),
         versions::describe_state(state, Some(version), view.settings.now)
     );
-    let mut help = versions::describe_available(supported, preview);
+    let mut help = versions::describe_available(&versions::list_usable(view), view.settings.now);
     if view.old.is_none() {
         help.push_str(
             ". If the Shoot already exists, it can keep its version. To validate an update, pass \

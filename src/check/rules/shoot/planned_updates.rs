@@ -13,9 +13,6 @@ use crate::gardener::maintenance::{
 };
 use crate::gardener::shoot::fields::{KUBERNETES, WORKERS};
 
-/// Maximum number of versions listed per exclusion reason.
-const MAX_LISTED: usize = 3;
-
 /// A version that the next maintenance window tries to update.
 pub(super) struct PendingUpdate<'v, 'a> {
     view: &'v ShootView<'a>,
@@ -175,46 +172,18 @@ impl<'a> PendingUpdate<'_, 'a> {
         }
     }
 
-    /// Lists the image's other versions, grouped by the reason for their exclusion.
-    pub(crate) fn describe_excluded_versions(&self) -> Vec<String> {
-        let (Some(prepared), Some(pool)) = (self.view.maintenance, self.pool()) else {
-            return Vec::new();
-        };
-        let step = self
-            .planned
-            .plan
-            .images
-            .as_ref()
-            .ok()
-            .and_then(|steps| steps.get(self.pool?));
-        let Some(step) = step.filter(|_| self.image.is_some()) else {
-            return Vec::new();
-        };
-        let others = prepared
-            .explain(pool, &self.planned.cluster, step, self.view.settings.now)
-            .into_iter();
-        let kept_back = others
-            .filter(|(index, _)| Some(*index) != self.index)
-            .filter_map(|(index, removed)| {
-                let reason =
-                    self.pool_context()
-                        .describe_exclusion(&removed?, false, step.strategy);
-                Some((
-                    reason,
-                    prepared.matcher().versions()[index].version.version().value,
-                ))
-            });
-        let line = |(reason, versions): (String, Vec<&str>)| {
-            let each = if versions.len() > 1 { "each " } else { "" };
-            format!(
-                "{} ({each}{reason})",
-                messages::quoted_short_list(versions, MAX_LISTED)
-            )
-        };
-        messages::group_by_key(kept_back)
-            .into_iter()
-            .map(line)
-            .collect()
+    /// Explains why no newer version can be the target, as a clause.
+    pub(crate) fn explain_failure(&self, fault: UpdateFailure) -> String {
+        let now = self.view.settings.now;
+        let excluded = self.view.maintenance.and_then(|prepared| match self.image {
+            Some(_) => prepared.find_excluded_images(
+                self.pool()?.clone(),
+                self.planned.cluster.kubernetes,
+                now,
+            ),
+            None => prepared.find_excluded_kubernetes(self.version, now),
+        });
+        maintenance::explain_missing_upgrade_path(fault, excluded.as_ref(), QuoteStyle::Quoted)
     }
 }
 

@@ -17,6 +17,12 @@ pub(crate) fn report(
     supported: &[&str],
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
+    // An existing pool may be updated to an expired version, but maintenance would replace it at once.
+    let is_active = |version: &&str| {
+        let index = catalog.version(image, version);
+        index.is_some_and(|index| catalog.matcher.current(index, catalog.now).is_active())
+    };
+    let supported: Vec<&str> = supported.iter().copied().filter(is_active).collect();
     let names = || catalog.image_names();
     let (name, version) = (messages::quoted(image), view.quoted_value());
     let subject = if has_image {

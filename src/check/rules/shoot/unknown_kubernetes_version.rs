@@ -11,15 +11,17 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
-pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str], preview: &[&str]) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let owner = view.pool_suffix();
     let message = format!(
         "{} does not have the Kubernetes version {}{owner}",
         view.profile_name(),
         view.quoted_value()
     );
-    let intended = messages::unique_closest_match(view.value(), supported.iter().copied());
-    let help = versions::describe_available(supported, preview);
+    let usable = versions::list_usable(view);
+    let intended =
+        messages::unique_closest_match(view.value(), usable.iter().map(|entry| *entry.version));
+    let help = versions::describe_available(&usable, view.settings.now);
     let report = view
         .report(message)
         .help(format!("{}{help}", messages::did_you_mean(intended)));

@@ -3,9 +3,13 @@
 use std::fmt::Display;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::apply::field_at;
 use crate::gardener::merge::DroppedVersion;
 
 /// Formats a state as `has been expired since 2026-01-31`, or as `is expired` if it has no start
@@ -50,20 +54,39 @@ pub(in crate::check::rules) fn report_dropped(
     )
 }
 
+/// The Kubernetes versions that can replace a rejected one. An update could also use an expired
+/// version, but maintenance would replace that at once.
+pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<'a>> {
+    let active = view
+        .catalog()
+        .map(|catalog| catalog.active_kubernetes().to_vec());
+    let mut versions = active.unwrap_or_default();
+    let stored = view.old.filter(|_| view.error.worker.is_none());
+    let stored = stored.map(|old| *field_at(old.cursor(), "spec.kubernetes.version").string());
+    if let Some(stored) = stored.and_then(Version::parse) {
+        // The control plane can neither be downgraded nor skip a minor version.
+        versions.retain(|entry| {
+            Version::parse(*entry.version).is_some_and(|version| {
+                version >= stored && version.minor <= stored.minor.saturating_add(1)
+            })
+        });
+    }
+    versions
+}
+
 /// Lists the available versions, marking previews.
-pub(super) fn describe_available(supported: &[&str], preview: &[&str]) -> String {
-    if supported.is_empty() {
+pub(super) fn describe_available(versions: &[&ExpirableVersion<'_>], now: Time) -> String {
+    if versions.is_empty() {
         return "the profile has no usable version".to_owned();
     }
-    let shown: Vec<String> = supported
+    let shown: Vec<String> = versions
         .iter()
-        .map(|name| {
-            if preview.contains(name) {
-                format!("{name} (preview)")
-            } else {
-                (*name).to_owned()
-            }
-        })
+        .map(
+            |entry| match entry.classification_at(now) == Classification::Preview {
+                true => format!("{} (preview)", *entry.version),
+                false => (*entry.version).to_owned(),
+            },
+        )
         .collect();
     format!(
         "available versions: {}",

@@ -1,0 +1,170 @@
+//! Explains a missing upgrade path: which newer versions the profile has, and what rules them out.
+
+use crate::base::model::constraint::Operator;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::normalised::NormalisedComparison;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
+use crate::gardener::maintenance::image::is_same_name;
+use crate::gardener::maintenance::{
+    CandidateExclusion, CandidateSkipReason, DEFAULT_CRI, DeadEndVersion, MaintainedPool,
+    Maintenance, PoolImage, Strategy, StuckOn, UpdateScope, just_after,
+};
+
+/// Longer lists are not searched, because every one of their versions may ask for an explanation.
+const MAX_VERSIONS: usize = 500;
+
+/// The newer versions that a forced update cannot use.
+#[derive(Clone, Debug)]
+pub(crate) struct ExcludedTargets<'t> {
+    /// The most promising version comes first. Empty if the profile has no newer version.
+    pub versions: Vec<(&'t str, CandidateExclusion<'t>)>,
+    /// `None` for a Kubernetes version.
+    pub pool: Option<MaintainedPool<'t>>,
+    /// The Kubernetes version of the control plane.
+    pub kubernetes: &'t str,
+    pub strategy: Strategy,
+}
+
+impl<'t> Maintenance<'_, '_, 't> {
+    /// Returns `None` if some newer version is not ruled out, or if that cannot be determined.
+    pub(crate) fn find_excluded_images(
+        &self,
+        pool: MaintainedPool<'t>,
+        kubernetes: &'t str,
+        time: Time,
+    ) -> Option<ExcludedTargets<'t>> {
+        let (in_use, machine) = (pool.image?, self.machine(pool.machine_type)?);
+        let images = &self.matcher.profile().machine_images;
+        let image = images
+            .iter()
+            .position(|image| is_same_name(*image.name, in_use.name))?;
+        let strategy = Strategy::of(*images[image].update_strategy);
+        let range =
+            Some(self.matcher.range_of(image)).filter(|range| range.len() <= MAX_VERSIONS)?;
+        let current = Version::parse(in_use.version)?;
+        let kubelet = Version::parse(pool.kubernetes.unwrap_or(kubernetes));
+        let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
+        let mut newer: Vec<_> = range
+            .filter_map(|index| {
+                Some((
+                    self.numbers[index].filter(|number| *number > current)?,
+                    index,
+                ))
+            })
+            .collect();
+        newer.stable_sort_by(|a, b| b.0.cmp(&a.0));
+        let exclude = |(number, index): (Version<'t>, usize)| {
+            let state = self.matcher.current(index, time);
+            // A forced update goes one step beyond its strategy.
+            let exclusion = if strategy == Strategy::Patch && number.major != current.major {
+                CandidateExclusion::Aside(CandidateSkipReason::Beyond(UpdateScope::Major))
+            } else if let Some(filter) = self.find_excluding_filter(
+                index,
+                machine,
+                &pool,
+                (in_use, &at_most),
+                kubelet.as_ref(),
+            ) {
+                CandidateExclusion::By(filter)
+            } else if state == Classification::Preview {
+                CandidateExclusion::Aside(CandidateSkipReason::Preview)
+            } else if state == Classification::Expired {
+                CandidateExclusion::Aside(CandidateSkipReason::Expired)
+            } else {
+                return None;
+            };
+            Some((self.version_text(index), exclusion))
+        };
+        let mut versions: Vec<_> = newer.into_iter().map(exclude).collect::<Option<_>>()?;
+        versions.stable_sort_by_key(|(_, exclusion)| match exclusion {
+            CandidateExclusion::By(_) => None,
+            CandidateExclusion::Aside(reason) => Some(*reason),
+        });
+        Some(ExcludedTargets {
+            versions,
+            pool: Some(pool),
+            kubernetes,
+            strategy,
+        })
+    }
+
+    /// Covers the minor version of `version` and the next one, because no upgrade skips a minor.
+    pub(crate) fn find_excluded_kubernetes(
+        &self,
+        version: &'t str,
+        time: Time,
+    ) -> Option<ExcludedTargets<'t>> {
+        let current = Version::parse(version)?;
+        let listed = &self.matcher.profile().kubernetes_versions;
+        if listed.len() > MAX_VERSIONS {
+            return None;
+        }
+        let excluded = listed
+            .iter()
+            .zip(&self.kubernetes_numbers)
+            .filter_map(|(entry, number)| {
+                number.filter(|number| {
+                    *number > current
+                        && number.major == current.major
+                        && number.minor - current.minor <= 1
+                })?;
+                let reason = match entry.classification_at(time) {
+                    state if state == Classification::Preview => CandidateSkipReason::Preview,
+                    state if state == Classification::Expired => CandidateSkipReason::Expired,
+                    _ => return None,
+                };
+                Some((*entry.version, CandidateExclusion::Aside(reason)))
+            });
+        Some(ExcludedTargets {
+            versions: excluded.collect(),
+            pool: None,
+            kubernetes: version,
+            strategy: Strategy::Patch,
+        })
+    }
+
+    /// Explains a dead end for the first of its machine types and Kubernetes versions.
+    pub(crate) fn explain_dead_end(
+        &self,
+        dead_end: &DeadEndVersion<'t>,
+        now: Time,
+    ) -> Option<ExcludedTargets<'t>> {
+        let time = dead_end.date.map_or(now, just_after);
+        let listed = &self.matcher.profile().kubernetes_versions;
+        match &dead_end.on {
+            StuckOn::Kubernetes(index) => {
+                self.find_excluded_kubernetes(*listed.get(*index)?.version, time)
+            }
+            StuckOn::Image {
+                version,
+                machines,
+                kubernetes,
+                in_place,
+            } => {
+                let entry = self.matcher.versions().get(*version)?;
+                let machine = self.matcher.machines().get(*machines.first()?)?;
+                let cri = entry
+                    .version
+                    .cri
+                    .first()
+                    .map_or(DEFAULT_CRI, |cri| *cri.name);
+                let pool = MaintainedPool {
+                    image: Some(PoolImage {
+                        name: *entry.image.name,
+                        version: self.version_text(*version),
+                    }),
+                    ..MaintainedPool::for_machine_type(machine, cri, *in_place)?
+                };
+                let can_run = |text: &&str| {
+                    Version::parse(text)
+                        .is_some_and(|kubelet| self.allows_kubelet(*version, &kubelet))
+                };
+                let any = listed.iter().map(|entry| *entry.version);
+                let kubelet = kubernetes.iter().copied().chain(any).find(can_run);
+                self.find_excluded_images(pool, kubelet.unwrap_or_default(), time)
+            }
+        }
+    }
+}
