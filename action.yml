@@ -171,16 +171,33 @@ runs:
             git fetch --quiet --no-tags --unshallow origin '+refs/heads/*:refs/remotes/origin/*' "$(git rev-parse HEAD)" ||
               echo "::warning::Cannot fetch the history. Check out with fetch-depth: 0." >&2
           fi
-          if [ "$GITHUB_EVENT_NAME" = merge_group ] && ! grep -qE '^--base(=|$)' <<< "$EXTRA_ARGS"; then
-            args+=(--base "$(sed -n 's/.*"base_sha": *"\([0-9a-f]*\)".*/\1/p' "$GITHUB_EVENT_PATH")")
+          event_field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$GITHUB_EVENT_PATH" | sed -n 1p; }
+          base='' head=''
+          case $GITHUB_EVENT_NAME in
+            pull_request | pull_request_target) head=${PULL_REQUEST_HEAD:-unknown} ;;
+            merge_group) base=$(event_field base_sha) head=$(event_field head_sha) ;;
+            push)
+              # The default branch is its own merge base, so compare it with its state before the push.
+              if [ -f "$GITHUB_EVENT_PATH" ] && [ "$GITHUB_REF" = "refs/heads/$(event_field default_branch)" ]; then
+                base=$(event_field before)
+              fi
+              ;;
+          esac
+          # A new branch has a previous commit of only zeros.
+          if [[ $base =~ ^[0-9a-f]*[1-9a-f][0-9a-f]*$ ]] && ! grep -qE '^--base(=|$)' <<< "$EXTRA_ARGS"; then
+            args+=(--base "$base")
           fi
-          # This event checks out the base by default, which would be compared with itself.
-          if [ "$GITHUB_EVENT_NAME" = pull_request_target ] && ! git merge-base --is-ancestor "$PULL_REQUEST_HEAD" HEAD 2> /dev/null; then
-            echo "::error::The pull request is not checked out. Use the pull_request event, or check out its head." >&2
+          # A checkout of the base would be compared with itself, and pass.
+          if [ -n "$head" ] && ! git merge-base --is-ancestor "$head" HEAD 2> /dev/null; then
+            echo "::error::The proposed change is not checked out. Check out its head or merge commit, with fetch-depth: 0." >&2
             echo "exit-code=2" >> "$GITHUB_OUTPUT"
             exit 2
           fi
         else
+          # `check` always renders, so the default branch is read as its pull requests were.
+          if ! grep -qxF -- --render <<< "$EXTRA_ARGS" && "$cpcap" lint --render --help > /dev/null 2>&1; then
+            args+=(--render)
+          fi
           args+=(--)
           while IFS= read -r line; do
             if [ -n "$line" ]; then args+=("$line"); fi

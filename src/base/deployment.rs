@@ -31,6 +31,8 @@ pub struct Deployment {
     pub(crate) create_only_files: BTreeSet<u32>,
     /// Whether the files are known to form one landscape, in which names are unique.
     pub(crate) is_one_landscape: bool,
+    /// The names of the configured landscapes that a report about the files covers.
+    pub(crate) landscapes: Vec<String>,
     /// Set by `Sources::set_release`.
     pub(crate) release: GardenerRelease,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.

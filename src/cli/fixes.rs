@@ -117,7 +117,7 @@ pub(super) fn print_fix_diffs(
     let mut has_changes = false;
     for file in result.fixed.keys() {
         let (old, new) = (before.get(*file), result.sources.get(*file));
-        has_changes |= print_diff((old.name(), old.text(), new.text()), color, io)?;
+        has_changes |= print_diff(old, new.text(), color, io)?;
     }
     Ok(has_changes)
 }
@@ -149,7 +149,7 @@ pub(super) fn write_fixed_files(
         record_counts(result, unsafe_count);
     }
     if let Some(file) = stdin {
-        io.stdout.write_all(
+        io.print_data(
             &before
                 .get(file)
                 .encoding()

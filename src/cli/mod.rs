@@ -35,6 +35,7 @@ mod runner;
 mod settings;
 mod shoot_selection;
 mod shoots;
+mod terminal_guard;
 mod values;
 
 use std::ffi::OsString;
@@ -109,7 +110,9 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
     {
         progress::start_status_line(name.to_owned(), io.env);
     }
-    let exit = dispatch_command(&cli, io, plugin);
+    let options = matches.subcommand().map(|(_, options)| options);
+    let exit =
+        terminal_guard::guard_data_formats(options, io, |io| dispatch_command(&cli, io, plugin));
     progress::end_status_line();
     exit
 }

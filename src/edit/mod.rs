@@ -17,6 +17,7 @@ pub(crate) mod patch;
 mod remove;
 mod restructure;
 mod scalar;
+mod secret_lines;
 mod transfer;
 mod unified_diff;
 pub(crate) mod verify;
@@ -34,5 +35,6 @@ pub(crate) use restructure::{
     scalar_to_reference, unnest_entry,
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
+pub(crate) use secret_lines::find_secret_lines;
 pub(crate) use transfer::{FileTexts, Transfer, changed_paths, first_difference};
 pub(crate) use unified_diff::unified_diff;

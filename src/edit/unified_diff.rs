@@ -1,43 +1,76 @@
 //! Formats an edit as a unified diff.
 
+use std::ops::Range;
+
 use similar::ChangeTag;
 
 use crate::base::line_diff::diff_lines;
 
 const CONTEXT_LINES: usize = 3;
 
-/// Returns the hunks of a unified diff, without the file header.
-pub(crate) fn unified_diff(old: &str, new: &str) -> String {
+pub(crate) struct UnifiedDiff {
+    /// The hunks, without the file header.
+    pub hunks: String,
+    /// Whether a hunk ends without context before the end of the file, which `git apply` accepts
+    /// only with `--unidiff-zero`.
+    pub lacks_context: bool,
+}
+
+/// Compares two texts. The context of a hunk stops at each line of `old` that is marked `hidden`,
+/// because a masked line would not apply.
+pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff {
     let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
     let lines = diff_lines(&old, &new);
-    let changed: Vec<usize> = (0..lines.len())
-        .filter(|index| lines[*index].0 != ChangeTag::Equal)
+    let mut hidden = hidden.iter();
+    let is_context: Vec<bool> = lines
+        .iter()
+        .map(|(tag, _)| {
+            let is_hidden = *tag != ChangeTag::Insert && hidden.next() == Some(&true);
+            *tag == ChangeTag::Equal && !is_hidden
+        })
         .collect();
-    let mut text = String::new();
+    let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
+    let mut diff = UnifiedDiff {
+        hunks: String::new(),
+        lacks_context: false,
+    };
     let (mut inserted, mut deleted) = (0, 0);
-    for group in changed.chunk_by(|previous, next| next - previous <= 2 * CONTEXT_LINES + 1) {
-        let start = group[0].saturating_sub(CONTEXT_LINES);
-        let hunk = &lines[start..lines.len().min(group[group.len() - 1] + CONTEXT_LINES + 1)];
-        let insertions = hunk
-            .iter()
-            .filter(|line| line.0 == ChangeTag::Insert)
-            .count();
-        let deletions = group.len() - insertions;
-        text += &format!(
+    for range in add_context(changed, &is_context) {
+        let hunk = &lines[range.clone()];
+        let count = |tag: ChangeTag| hunk.iter().filter(|line| line.0 == tag).count();
+        let (insertions, deletions) = (count(ChangeTag::Insert), count(ChangeTag::Delete));
+        diff.hunks += &format!(
             "@@ -{} +{} @@\n",
-            hunk_range(start - inserted, hunk.len() - insertions),
-            hunk_range(start - deleted, hunk.len() - deletions)
+            hunk_range(range.start - inserted, hunk.len() - insertions),
+            hunk_range(range.start - deleted, hunk.len() - deletions)
         );
+        diff.lacks_context |= range.end < lines.len() && !is_context[range.end - 1];
         inserted += insertions;
         deleted += deletions;
         for (tag, line) in hunk {
-            text += &format!("{tag}{line}");
+            diff.hunks += &format!("{tag}{line}");
             if !line.ends_with('\n') {
-                text += "\n\\ No newline at end of file\n";
+                diff.hunks += "\n\\ No newline at end of file\n";
             }
         }
     }
-    text
+    diff
+}
+
+/// Extends each changed line by its context, and merges the ranges that touch.
+fn add_context(changed: impl Iterator<Item = usize>, is_context: &[bool]) -> Vec<Range<usize>> {
+    let mut ranges: Vec<Range<usize>> = Vec::new();
+    for index in changed {
+        let before = is_context[..index].iter().rev().take(CONTEXT_LINES);
+        let after = is_context[index + 1..].iter().take(CONTEXT_LINES);
+        let start = index - before.take_while(|shown| **shown).count();
+        let end = index + 1 + after.take_while(|shown| **shown).count();
+        match ranges.last_mut() {
+            Some(last) if start <= last.end => last.end = end,
+            _ => ranges.push(start..end),
+        }
+    }
+    ranges
 }
 
 fn hunk_range(start: usize, length: usize) -> String {

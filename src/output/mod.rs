@@ -14,6 +14,7 @@ pub(crate) mod json;
 pub(crate) mod markdown;
 #[doc(hidden)]
 pub mod pages;
+pub(crate) mod profile_order;
 pub(crate) mod runner_commands;
 #[doc(hidden)]
 pub mod schemas;
@@ -26,8 +27,10 @@ use std::borrow::Cow;
 
 use crate::base::finding::Severity;
 use crate::base::sanitize;
+use crate::base::source::Sources;
 
 pub(crate) use grid::{Grid, GridRow};
+pub(crate) use terminal::share_layout;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
@@ -216,6 +219,8 @@ pub(crate) enum ColumnWidths {
     Natural,
     /// Wrap cells to fit the terminal.
     Within,
+    /// Like `Within`, with the minimum widths that several tables have in common.
+    Shared(Vec<usize>),
     /// Explicit widths, excluding padding. `None` uses the content's width.
     Fixed(Vec<Option<usize>>),
 }
@@ -331,6 +336,15 @@ impl DocumentBlock {
     }
 }
 
+/// Appends the configured landscapes of `sources` to a title.
+pub(crate) fn add_landscape_to_title(title: &str, sources: &Sources) -> String {
+    match sources.deployment().landscapes.as_slice() {
+        [] => title.to_owned(),
+        [name] => format!("{title} in landscape {name}"),
+        names => format!("{title} in landscapes {}", names.join(", ")),
+    }
+}
+
 /// Human-readable output, independent of its format.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Document {
@@ -367,6 +381,18 @@ impl Document {
     pub(crate) fn quiet(mut self, quiet: bool) -> Self {
         if quiet {
             self.blocks.retain_mut(DocumentBlock::retain_when_quiet);
+        }
+        self
+    }
+
+    /// Starts a document that is read on its own with the name of its landscape, if it has one.
+    pub(crate) fn in_landscape(mut self, sources: &Sources) -> Self {
+        for name in sources.deployment().landscapes.iter().rev() {
+            let text = StyledText::new(format!("Landscape {name}"), TextStyle::BOLD);
+            self.blocks.splice(
+                0..0,
+                [DocumentBlock::Flow(vec![text]), DocumentBlock::Blank],
+            );
         }
         self
     }

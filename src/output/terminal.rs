@@ -202,6 +202,27 @@ fn measure_columns(table: &DocumentTable, text: impl Fn(&str) -> usize) -> Vec<u
         .collect()
 }
 
+/// Returns the width that each column needs for its longest word.
+fn measure_words(table: &DocumentTable) -> Vec<usize> {
+    measure_columns(table, |line| {
+        line.split(' ').map(display_width).max().unwrap_or(0)
+    })
+}
+
+/// Gives tables with the same columns one layout, so that either all are stacked or none.
+pub(crate) fn share_layout(tables: &mut [DocumentTable]) {
+    let widths = tables.iter().map(measure_words).reduce(|widest, widths| {
+        widest
+            .into_iter()
+            .zip(widths)
+            .map(|(left, right)| left.max(right))
+            .collect()
+    });
+    for table in tables {
+        table.widths = ColumnWidths::Shared(widths.clone().unwrap_or_default());
+    }
+}
+
 /// Writes each row as `heading  value` lines, for terminals that are too narrow for the table.
 fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut String) {
     let indent = table.indent + usize::from(table.padding.0);
@@ -246,14 +267,17 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
     let is_fixed = matches!(source.widths, ColumnWidths::Fixed(_));
     let available = options.width.saturating_sub(source.indent);
     let fits = |needs: &[usize]| is_fixed || needs.iter().sum::<usize>() <= available;
-    let words = measure_columns(source, |line| {
-        line.split(' ').map(display_width).max().unwrap_or(0)
-    });
+    let words = match &source.widths {
+        ColumnWidths::Shared(widths) => widths.clone(),
+        _ => measure_words(source),
+    };
     if !fits(&words) {
         return write_stacked(source, options, out);
     }
-    let wraps = matches!(source.widths, ColumnWidths::Within)
-        || !fits(&measure_columns(source, display_width));
+    let wraps = matches!(
+        source.widths,
+        ColumnWidths::Within | ColumnWidths::Shared(_)
+    ) || !fits(&measure_columns(source, display_width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),

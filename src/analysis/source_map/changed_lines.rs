@@ -63,8 +63,11 @@ impl<'s> ChangedLines<'s> {
             self.source.line_index(span.start),
             count_lines(self.source) - 1,
         );
-        let mut deletions = self.hunks.iter().filter(|hunk| hunk.own.is_empty());
-        deletions.any(|hunk| hunk.own.start.min(last) == line)
+        let mut deletions = self
+            .hunks
+            .iter()
+            .filter(|hunk| hunk.own.len() < hunk.other.len());
+        deletions.any(|hunk| hunk.own.end.min(last) == line)
     }
 
     /// Narrows a value of several lines, such as a certificate, to its first changed line.
@@ -80,7 +83,7 @@ impl<'s> ChangedLines<'s> {
     /// Returns the line of `other` that takes the place of a changed span.
     pub(super) fn find_replacement(&self, span: Span, other: &Source) -> Option<Span> {
         let (line, hunk) = self.find(span)?;
-        let offset = (line - hunk.own.start).min(hunk.other.len().saturating_sub(1));
+        let offset = (line - hunk.own.start).min(hunk.other.len());
         Some(line_content(other, hunk.other.start + offset))
     }
 

@@ -20,7 +20,7 @@ use crate::base::finding::{Finding, Label};
 use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
 
 use files::FileCache;
-use origins::{OriginSearch, start_of};
+use origins::{Origin, OriginSearch, start_of};
 use rendered_value::{RenderedValue, find_scalar_value, list_enclosures};
 use value_edits::{EditedValue, Extent};
 
@@ -33,10 +33,10 @@ pub(crate) struct SourceMap<'s> {
 
 /// How far from a location an edit is searched for.
 #[derive(Clone, Copy, PartialEq)]
-enum Reach {
-    /// Only in the entry that the location names.
+pub(crate) enum Reach {
+    /// In the entry that the location names, and among the requested fields of its list item.
     Entry,
-    /// Also around it, if there is only one.
+    /// Also around it, if there is only one. An edit to a profile affects its other entries.
     Surroundings,
 }
 
@@ -113,8 +113,8 @@ impl<'s> SourceMap<'s> {
 
     /// Returns the changed source line that a location stands for, or else its origin. If the entry
     /// at `place` has several edits, the one to the earliest of `fields` is chosen.
-    pub(crate) fn locate_edit(&self, place: Place, fields: &[&str]) -> Place {
-        let edit = self.find_edit(place, fields, Reach::Surroundings);
+    pub(crate) fn locate_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Place {
+        let edit = self.find_edit(place, fields, reach);
         edit.or_else(|| self.trace(place)).unwrap_or(place)
     }
 
@@ -163,8 +163,8 @@ impl<'s> SourceMap<'s> {
             .filter(|_| self.uses_diff)?
         {
             FileChange::After { old } => old,
-            FileChange::Before { .. } => return self.locate_removal(place),
-            FileChange::Added | FileChange::Removed => return None,
+            FileChange::Before { .. } | FileChange::Removed => return self.locate_removal(place),
+            FileChange::Added => return None,
         };
         if self.is_edited(place) {
             return Some(self.locate_new_value(place));
@@ -175,9 +175,6 @@ impl<'s> SourceMap<'s> {
             .with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
         let mut is_in_item = true;
         for enclosure in enclosures {
-            if reach == Reach::Entry && !enclosure.is_named {
-                break;
-            }
             let inside: Vec<&EditedValue> = edits
                 .iter()
                 .filter(|edit| {
@@ -190,7 +187,8 @@ impl<'s> SourceMap<'s> {
                 .min_by_key(|edit| (Reverse(rate_field(&edit.key, fields)), edit.new.is_none()));
             if let Some(edit) = best {
                 let is_requested = is_in_item && rate_field(&edit.key, fields).is_some();
-                if !(enclosure.is_named || is_requested || inside.len() == 1) {
+                let is_only_edit = reach == Reach::Surroundings && inside.len() == 1;
+                if !(enclosure.is_named || is_requested || is_only_edit) {
                     break;
                 }
                 return self.locate_value_edit(edit, old_file, place.file);
@@ -233,7 +231,7 @@ impl<'s> SourceMap<'s> {
     }
 
     fn find_likely_origin(&self, place: Place) -> Option<Place> {
-        self.sources.get(place.file).rendered_from()?;
+        self.sources.get(place.file).rendered_from()?.first()?;
         let value = self
             .files
             .with_tree(place, |tree| find_scalar_value(tree, place.span));
@@ -241,17 +239,20 @@ impl<'s> SourceMap<'s> {
         let is_edited = self.is_edited(place);
         self.search(place, place.file, |search, path| {
             let origin = search.find_likely(path.last()?, is_edited);
-            if is_edited && !origin.is_some_and(|origin| origin.is_edited) {
-                let edit = match self.sources.change_of(place.file) {
-                    Some(FileChange::After { old }) => self
-                        .find_removed_override(place, old)
-                        .or_else(|| search.guess_edit(path.last()?)),
-                    Some(FileChange::Added) if origin.is_none() => search.guess_edit(path.last()?),
-                    _ => None,
-                };
-                if edit.is_some() {
-                    return edit;
-                }
+            let is_confirmed = origin.is_some_and(|origin| origin.is_edited);
+            let edit = match self.sources.change_of(place.file).filter(|_| is_edited) {
+                Some(FileChange::After { old }) if !is_confirmed => self
+                    .find_removed_override(place, old)
+                    .or_else(|| search.guess_edit(path.last()?)),
+                // The change may give another object the value that this one now gets by default.
+                Some(FileChange::After { old }) if origin.is_some_and(Origin::is_foreign) => self
+                    .find_removed_override(place, old)
+                    .filter(|line| !self.files.lines(line.file).touches(line.span)),
+                Some(FileChange::Added) if origin.is_none() => search.guess_edit(path.last()?),
+                _ => None,
+            };
+            if edit.is_some() {
+                return edit;
             }
             let mut enclosing = path.iter().rev();
             let origin =

@@ -31,6 +31,11 @@ pub(super) struct Origin {
 }
 
 impl Origin {
+    /// Whether most names around it have nothing to do with the rendered value.
+    pub(super) fn is_foreign(self) -> bool {
+        self.fit.score < 0
+    }
+
     fn score(self) -> i32 {
         self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key)
     }

@@ -24,7 +24,7 @@ use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io};
-use crate::edit::{FileTexts, unified_diff};
+use crate::edit::{FileTexts, find_secret_lines, unified_diff};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
@@ -229,7 +229,11 @@ impl EditCommand {
             return runner::run(request, io, |loaded, io| {
                 let mut edits = PendingEdits::new(&loaded.sources);
                 let exit = plan(loaded, &mut edits, io)?;
-                io.stdout.write_all(edits.reports.join("\n").as_bytes())?;
+                let reports = edits.reports.join("\n");
+                match self.format {
+                    ReportFormat::Data => io.print_data(reports.as_bytes())?,
+                    _ => io.stdout.write_all(reports.as_bytes())?,
+                }
                 io.stdout.flush()?;
                 print_warnings(&[(loaded, edits)], &[], io);
                 Ok(exit)
@@ -383,7 +387,7 @@ fn print_diffs(
 ) -> io::Result<()> {
     for (file, text) in texts {
         let old = sources.get(*file);
-        print_diff((old.name(), old.text(), text), color, io)?;
+        print_diff(old, text, color, io)?;
     }
     Ok(())
 }
@@ -413,8 +417,7 @@ fn write_files(
         Ok(())
     })?;
     if let Some((file, text)) = stdin.and_then(|file| texts.get_key_value(&file)) {
-        io.stdout
-            .write_all(&sources.get(*file).encoding().encode(text))?;
+        io.print_data(&sources.get(*file).encoding().encode(text))?;
     }
     Ok(())
 }
@@ -442,17 +445,26 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
 
 /// Prints a unified diff. Returns whether the texts differ.
 pub(super) fn print_diff(
-    (name, old, new): (&str, &str, &str),
+    source: &Source,
+    new: &str,
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
+    let (name, old) = (source.name(), source.text());
     // `patch` ends a file name at the first space unless a tab terminates it.
     let end = if name.contains(' ') { "\t" } else { "" };
     let name = format!("{}{end}", escape_line(name));
     if old == new {
         return Ok(false);
     }
-    let text = format!("--- {name}\n+++ {name}\n{}", unified_diff(old, new));
+    let diff = unified_diff(old, new, &find_secret_lines(source));
+    if diff.lacks_context {
+        io.complain(&format!(
+            "note: lines of {} that may hold secrets are left out; apply the patch with `git apply -p0 --unidiff-zero`",
+            source.name()
+        ));
+    }
+    let text = format!("--- {name}\n+++ {name}\n{}", diff.hunks);
     for (n, line) in text.split_inclusive('\n').enumerate() {
         let style = match line.as_bytes().first() {
             _ if n < 2 => Style::new().bold(),

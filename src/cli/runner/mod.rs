@@ -149,7 +149,9 @@ impl LoadedInputs<'_> {
     fn select_landscape(&mut self, name: Option<&str>) {
         self.landscape = name.map(str::to_owned);
         self.reader = self.reader.for_landscape(name);
-        self.sources.deployment_mut().is_one_landscape = name.is_some();
+        let deployment = self.sources.deployment_mut();
+        deployment.is_one_landscape = name.is_some();
+        deployment.landscapes = self.landscape.iter().cloned().collect();
     }
 
     /// Uses the apply mode of the landscape's sources, unless a flag or setting chose one.

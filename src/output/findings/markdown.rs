@@ -7,6 +7,7 @@ use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{Place, Sources};
 use crate::check::lint::LintOutcome;
+use crate::output::add_landscape_to_title;
 use crate::output::findings::{FindingDisplayOptions, format_counts, summary};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
@@ -32,7 +33,8 @@ pub(super) fn write(
     if !options.quiet {
         writeln!(
             out,
-            "### {icon} cpcap lint\n\n{}",
+            "### {icon} {}\n\n{}",
+            escape(&add_landscape_to_title("cpcap lint", sources)),
             escape(&summary(&outcome.summary))
         )?;
     }

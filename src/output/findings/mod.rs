@@ -1,6 +1,7 @@
 //! The output formats of `cpcap lint`, one per module.
 
 mod checkout;
+mod codes;
 mod compact;
 mod fingerprint;
 mod github;

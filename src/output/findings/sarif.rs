@@ -1,7 +1,7 @@
 //! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
 //! locations and fixes.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 
 use serde::Serialize;
@@ -13,6 +13,7 @@ use crate::check::lint::LintOutcome;
 use crate::check::rules::shoot::violations::error_type_name;
 use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
+use crate::output::findings::codes::describe_code;
 use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::line_hash::LineHashes;
 use crate::output::findings::{FindingDisplayOptions, full_message, select_most_severe};
@@ -129,7 +130,8 @@ struct RuleConfiguration {
 #[derive(Serialize)]
 struct Tags {
     tags: BTreeSet<&'static str>,
-    since: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    since: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -237,10 +239,8 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let index: BTreeMap<&str, usize> = rules::all()
-        .enumerate()
-        .map(|(index, rule)| (rule.name, index))
-        .collect();
+    let rules = describe_rules(outcome);
+    let index: BTreeMap<&str, usize> = rules.iter().map(|rule| rule.id).zip(0..).collect();
     let mut line_hashes = HashMap::new();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
@@ -258,16 +258,10 @@ pub(super) fn write(
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
         results.push(converted);
     }
-    let reported_rules: HashSet<&str> = outcome
-        .findings
-        .iter()
-        .map(|finding| finding.rule)
-        .collect();
-    let rules = rules::all().map(|rule| describe_rule(rule, reported_rules.contains(rule.name)));
     let driver = Driver {
         name: "cpcap",
         semantic_version: env!("CARGO_PKG_VERSION"),
-        rules: rules.collect(),
+        rules,
     };
     let root = UriBase {
         description: SarifMessage {
@@ -310,6 +304,36 @@ pub(crate) fn truncation_warning(outcome: &LintOutcome) -> Option<String> {
     })
 }
 
+/// Describes all rules, followed by every other code that a finding has.
+fn describe_rules(outcome: &LintOutcome) -> Vec<RuleDescriptor> {
+    let mut reported: BTreeMap<&'static str, Severity> = BTreeMap::new();
+    for finding in &outcome.findings {
+        let worst = reported.entry(finding.rule).or_insert(finding.severity);
+        *worst = finding.severity.max(*worst);
+    }
+    let rules = rules::all().map(|rule| describe_rule(rule, reported.remove(rule.name).is_some()));
+    let mut descriptors: Vec<_> = rules.collect();
+    descriptors.extend(reported.into_iter().map(|(code, level)| {
+        let description = describe_code(code);
+        RuleDescriptor {
+            id: code,
+            short_description: description.title.to_owned().into(),
+            full_description: description.title.to_owned().into(),
+            help: RuleHelp {
+                text: format!("{} {}", description.title, description.help),
+                markdown: None,
+            },
+            help_uri: None,
+            default_configuration: RuleConfiguration { level },
+            properties: Tags {
+                tags: code.split('/').take(1).collect(),
+                since: None,
+            },
+        }
+    }));
+    descriptors
+}
+
 /// Describes a rule. Its documentation is included only if it has findings, because all pages
 /// together exceed a megabyte.
 fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
@@ -331,7 +355,7 @@ fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
         },
         properties: Tags {
             tags: BTreeSet::from([rule.group(), rule.origin.as_str()]),
-            since: rule.since,
+            since: Some(rule.since),
         },
     }
 }

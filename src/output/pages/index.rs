@@ -17,9 +17,11 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
 use crate::ops::maintain::VersionCalendar;
+use crate::output::add_landscape_to_title;
 use crate::output::html::render_message;
 use crate::output::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
 use crate::output::pages::{PageSection, calendar, findings, render_page, render_profiles_page};
+use crate::output::profile_order::{Kinship, order_parents_first};
 
 /// The file name of the index page.
 pub(crate) const INDEX: &str = "index.html";
@@ -50,6 +52,13 @@ pub(crate) struct SiteContents<'r, 't> {
     pub uses: &'r UsageIndex<'r>,
     /// Error messages for other unreadable inputs.
     pub unread: &'r [String],
+}
+
+struct IndexRow<'t> {
+    status: ProfileStatus,
+    name: String,
+    kinship: Kinship<'t>,
+    markup: Markup,
 }
 
 /// A profile's status, worst first.
@@ -128,7 +137,7 @@ pub(crate) fn render_site(
     } = contents;
     let mut others: Vec<Option<&Finding>> = outcome.findings.iter().map(Some).collect();
     let names = file_names(&entries, sources);
-    let mut rows: Vec<(ProfileStatus, String, Markup)> = Vec::new();
+    let mut rows = Vec::new();
     let mut files = BTreeMap::new();
     for (entry, file) in entries.into_iter().zip(names) {
         let Some(verdict) = outcome.answers.of(entry.item) else {
@@ -153,7 +162,12 @@ pub(crate) fn render_site(
             hides_warnings,
             &file,
         );
-        rows.push((status, entry.page.name().to_owned(), markup));
+        rows.push(IndexRow {
+            status,
+            name: entry.page.name().to_owned(),
+            kinship: entry.page.kinship,
+            markup,
+        });
         let body = html! {
             p { (status.draw()) " " (status.meaning()) }
             @if !entry.unknown.is_empty() {
@@ -173,12 +187,18 @@ pub(crate) fn render_site(
             sections: vec![section],
             closing_sections: calendar.into_iter().collect(),
         };
-        files.insert(file, render_profiles_page(vec![entry.page], start, options));
+        files.insert(
+            file,
+            render_profiles_page(vec![entry.page], start, sources, options),
+        );
     }
-    // Worst status first, then by name in natural order.
-    rows.stable_sort_by(|(a, name, _), (b, other, _)| {
-        a.cmp(b).then_with(|| compare_naturally(name, other))
+    // The family with the worst status comes first.
+    rows.stable_sort_by(|left, right| {
+        left.status
+            .cmp(&right.status)
+            .then_with(|| compare_naturally(&left.name, &right.name))
     });
+    let rows = order_parents_first(rows, |row| row.kinship);
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
     let index = render_index(&rows, &others, outcome, unread, sources, options.now);
     files.insert(INDEX.to_owned(), index);
@@ -234,7 +254,7 @@ fn render_row(
 }
 
 fn render_index(
-    rows: &[(ProfileStatus, String, Markup)],
+    rows: &[IndexRow<'_>],
     others: &[&Finding],
     outcome: &LintOutcome,
     unread: &[String],
@@ -260,7 +280,7 @@ fn render_index(
                         th scope="col" { "File" }
                     }
                 }
-                tbody { @for (_, _, row) in rows { (row) } }
+                tbody { @for row in rows { (row.markup) } }
             }
         }
         dl.list {
@@ -287,7 +307,7 @@ fn render_index(
         findings::summarize_counts(&all_findings, outcome.answers.hidden),
     );
     render_page(
-        "Profile report",
+        &add_landscape_to_title("Profile report", sources),
         &lead,
         None,
         &sections,

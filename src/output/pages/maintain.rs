@@ -11,10 +11,11 @@ use crate::base::sanitize::escape_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
-use crate::output::Document;
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
+use crate::output::profile_order::order_parents_first;
 use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
 use crate::output::views::uses::{UsageFilter, UsesView};
+use crate::output::{Document, add_landscape_to_title};
 
 /// The level of detail.
 #[derive(Clone, Copy, Debug)]
@@ -62,7 +63,8 @@ pub(crate) fn render_maintain_page(
         let body = render_shoots(&report.shoots, explain, quiet);
         sections.push(PageSection::new("shoots", "Shoots", body));
     }
-    for (number, timeline) in calendars.iter().enumerate() {
+    let ordered = order_parents_first(calendars, |calendar| calendar.profile.name.into());
+    for (number, timeline) in ordered.into_iter().enumerate() {
         let profile_uses = uses.of(timeline.item);
         let (id, heading) = if calendars.len() > 1 {
             let name = timeline.profile.name.to_string();
@@ -101,7 +103,13 @@ pub(crate) fn render_maintain_page(
         ),
         _ => format!("As of {now}."),
     };
-    render_page(&title, &lead, None, &sections, json)
+    render_page(
+        &add_landscape_to_title(&title, sources),
+        &lead,
+        None,
+        &sections,
+        json,
+    )
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.

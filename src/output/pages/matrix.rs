@@ -10,7 +10,7 @@ use crate::ops::table::{
 use crate::output::Document;
 use crate::output::html::render_prose;
 use crate::output::views::table::{
-    CellTone, TableNotation, cell_tone, column_group, label_lines, list_flavor_labels,
+    CellTone, TableNotation, cell_tone_at, column_group, label_lines, list_flavor_labels,
     list_footnotes,
 };
 
@@ -197,9 +197,10 @@ fn render_cell(
         _ => None,
     };
     let lines = notation.cell(value);
-    let class = match cell_tone(value) {
+    let class = match cell_tone_at(table, row, &table.columns[column]) {
         _ if *value == CellValue::Unavailable => "hole",
         CellTone::Good => "yes",
+        CellTone::Expired => "expired",
         CellTone::Mixed => "mixed",
         CellTone::No => "no",
         CellTone::Wrong => "wrong",

@@ -33,7 +33,8 @@ const STYLE: &str = concat!(
 const SCRIPT: &str = concat!(
     include_str!("page.js"),
     include_str!("calendar.js"),
-    include_str!("shoots.js")
+    include_str!("shoots.js"),
+    include_str!("tables.js")
 );
 
 /// A page section with a heading.

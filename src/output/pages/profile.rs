@@ -10,13 +10,16 @@ use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
+use crate::base::source::Sources;
 use crate::gardener::matching::{QueriedSide, ResolvedQuery};
 use crate::ops::table::{
     self, CellValue, ProfileTable, TableError, TableFilters, TableKind, TableSubject,
 };
+use crate::output::add_landscape_to_title;
 use crate::output::html::render_prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
+use crate::output::profile_order::Kinship;
 use crate::output::views::match_::{MatchQuery, MatchView};
 use crate::output::views::table::{self as tables, TableNotation};
 
@@ -34,6 +37,7 @@ pub(crate) struct ProfilePageOptions<'f> {
 /// The tables of one profile.
 pub(crate) struct ProfilePage<'t> {
     name: String,
+    pub kinship: Kinship<'t>,
     place: String,
     tables: Vec<(TableKind, Result<ProfileTable<'t>, TableError>)>,
     explanations: Option<CellExplanations>,
@@ -86,6 +90,7 @@ impl<'t> ProfilePage<'t> {
         let place = format_document(subject.file, subject.document);
         Self {
             name: subject.name.to_string(),
+            kinship: subject.name.into(),
             place,
             tables,
             explanations: reasons,
@@ -97,6 +102,7 @@ impl<'t> ProfilePage<'t> {
     pub(crate) fn without_tables(subject: TableSubject<'t>, reason: String) -> Self {
         Self {
             name: subject.name.to_string(),
+            kinship: subject.name.into(),
             place: format_document(subject.file, subject.document),
             tables: Vec::new(),
             explanations: None,
@@ -167,6 +173,7 @@ fn explain_cells<'t>(
 pub(crate) fn render_profiles_page(
     pages: Vec<ProfilePage<'_>>,
     frame: PageFrame,
+    sources: &Sources,
     options: ProfilePageOptions<'_>,
 ) -> String {
     let notation = TableNotation::unabridged(false);
@@ -241,7 +248,13 @@ pub(crate) fn render_profiles_page(
         tables: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
-    render_page(&title, &lead, frame.parent, &sections, &data)
+    render_page(
+        &add_landscape_to_title(&title, sources),
+        &lead,
+        frame.parent,
+        &sections,
+        &data,
+    )
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.

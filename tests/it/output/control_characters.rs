@@ -508,3 +508,47 @@ fn yaml_output_escapes_hidden_characters() {
     let tree = &documents[0].tree;
     assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
 }
+
+/// Returns what a command prints to a terminal or to a pipe.
+fn print_to(dir: &Dir, args: &[&str], stdin: &str, is_terminal: bool) -> String {
+    let mut stdout = Vec::new();
+    let args = std::iter::once(&"cpcap").chain(args).map(Into::into);
+    let mut io = cpcap::cli::Io {
+        stdin: &mut stdin.as_bytes(),
+        stdout: &mut stdout,
+        stderr: &mut std::io::sink(),
+        env: &|_| None,
+        cwd: dir.path().to_path_buf(),
+        now: cpcap::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
+        stdout_terminal: is_terminal,
+        stderr_terminal: false,
+        width: None,
+    };
+    let _exit = cpcap::cli::run(args, &mut io);
+    String::from_utf8(stdout).unwrap()
+}
+
+#[test]
+fn data_is_escaped_for_a_terminal_and_unchanged_for_a_pipe() {
+    let (dir, _) = everything();
+    let unseen = unseen();
+    let manifest = "# \u{1b}[31m\u{202e}\nkind: Other\n";
+    for args in [
+        &["table", "all", "-f", "csv"][..],
+        &["uses", "all", "-f", "csv"],
+        &["maintain", "all", "-f", "csv"],
+        &["resolve", "all", "-f", "csv"],
+        &["uses", "all", "-f", "json"],
+        &["lint", "all", "-f", "json"],
+        &["lint", "--fix", "-"],
+    ] {
+        let [piped, shown] = [false, true].map(|terminal| print_to(&dir, args, manifest, terminal));
+        assert!(piped.contains(&unseen[..]), "{args:?}: {piped}");
+        assert!(!shown.contains(&unseen[..]), "{args:?}: {shown}");
+        assert!(shown.contains("\\u202e"), "{args:?}: {shown}");
+        if args.contains(&"json") {
+            let parse = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
+            assert_eq!(parse(&shown), parse(&piped));
+        }
+    }
+}

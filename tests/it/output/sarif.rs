@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::Dir;
+use crate::common::{Dir, files_below, git, root};
 
 const HEADER: &str =
     "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: p}\nspec:\n";
@@ -59,4 +59,57 @@ fn results_above_the_limit_are_dropped_least_severe_first() {
         expected
     );
     assert!(stderr.contains(expected), "{stderr}");
+}
+
+#[test]
+fn check_declares_the_codes_that_it_reports() {
+    let profile = |zones: &str| format!("{HEADER}  regions: [{{name: eu, zones: {zones}}}]\n");
+    let dir = Dir::with(&[("p.yaml", profile("[{name: a}, {name: b}]").as_str())]);
+    for args in [
+        &["init", "-qb", "main"][..],
+        &["add", "-A"],
+        &["commit", "-qm", "Base"],
+    ] {
+        git(dir.path(), args);
+    }
+    dir.write("p.yaml", profile("[{name: a}]"));
+    dir.write(".cpcap.yaml", "check: {forced-upgrade-days: 3}\n");
+    let ran = dir.run(&["check", "--base", "main", "-f", "sarif"]);
+    let log: Value = serde_json::from_str(&ran.stdout).unwrap();
+    let run = &log["runs"][0];
+    let results = run["results"].as_array().unwrap();
+    assert!(
+        results
+            .iter()
+            .any(|result| result["ruleId"] == "check/policy-changed")
+    );
+    for result in results {
+        let rule = &run["tool"]["driver"]["rules"][result["ruleIndex"].as_u64().unwrap() as usize];
+        assert_eq!(rule["id"], result["ruleId"]);
+        assert!(rule["shortDescription"]["text"].is_string() && rule["help"]["text"].is_string());
+    }
+}
+
+/// A code without a description is still declared, but only with a general text.
+#[test]
+fn every_code_in_the_source_has_a_description() {
+    let table = std::fs::read_to_string(root().join("src/output/findings/codes.rs")).unwrap();
+    for file in files_below("src") {
+        let text = std::fs::read_to_string(&file).unwrap();
+        for literal in text.split('"') {
+            let name = literal
+                .strip_prefix("check/")
+                .or(literal.strip_prefix("input/"));
+            let is_code = name.is_some_and(|name| {
+                !name.is_empty()
+                    && name
+                        .bytes()
+                        .all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+            });
+            assert!(
+                !is_code || table.contains(&format!("\"{literal}\"")),
+                "{literal} in {file:?}"
+            );
+        }
+    }
 }

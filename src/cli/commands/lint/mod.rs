@@ -77,8 +77,11 @@ fn lint_and_report(
         apply_fixes(args, destinations, loaded, outcome, io)?
     } else {
         outcome.trace_rendered(sources);
+        let names = landscapes.iter().filter_map(LoadedInputs::landscape);
+        let mut sources = sources.clone();
+        sources.deployment_mut().landscapes = names.map(str::to_owned).collect();
         let stream = FindingsStream::Output;
-        match write_findings(args, deny, destinations, (&outcome, sources), stream, io)? {
+        match write_findings(args, deny, destinations, (&outcome, &sources), stream, io)? {
             true => exit_code(&outcome, deny),
             false => Exit::Failure,
         }

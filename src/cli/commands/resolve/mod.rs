@@ -146,7 +146,10 @@ fn print_shoots(
     let DisplayArgs { color, quiet } = args.display;
     let text = match args.format {
         ResolveFormat::Table => io.render(view::text(selected, &explain), quiet, color),
-        ResolveFormat::Markdown => view::markdown(selected, &explain).quiet(quiet).markdown(),
+        ResolveFormat::Markdown => view::markdown(selected, &explain)
+            .in_landscape(snapshot.sources)
+            .quiet(quiet)
+            .markdown(),
         ResolveFormat::Csv => view::csv(selected),
         ResolveFormat::Json => return io.print_json(&view::json(selected, now)),
     };

@@ -8,12 +8,14 @@ use crate::analysis::Snapshot;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::matching::NamePattern;
 use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
 use crate::output::pages::{self, PageFrame, ProfilePage};
+use crate::output::profile_order::order_parents_first;
 use crate::output::views::table::{self as view, TableDisplayOptions};
 
 use args::{MatrixFormat, TableArgs};
@@ -146,7 +148,7 @@ fn tabulate_landscape(
     }
     let shown = tables.len();
     if shown > 0 {
-        print_tables(args, tables, &filters, options, io)?;
+        print_tables(args, tables, &filters, options, sources, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -190,8 +192,13 @@ fn print_tables<'t>(
     tables: ProfileTables<'_, 't>,
     filters: &TableFilters,
     options: table::TableOptions,
+    sources: &Sources,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
+    let tables = match args.format {
+        MatrixFormat::Csv | MatrixFormat::Json => tables,
+        _ => order_parents_first(tables, |(_, _, table)| table.subject.name.into()),
+    };
     let ascii = args.ascii;
     let profile_tables = |tables: ProfileTables<'_, 't>| -> Vec<ProfileTable<'t>> {
         tables.into_iter().map(|(_, _, table)| table).collect()
@@ -207,7 +214,10 @@ fn print_tables<'t>(
         }
         MatrixFormat::Markdown => {
             let document = view::markdown(&profile_tables(tables), ascii);
-            document.quiet(args.display.quiet).markdown()
+            document
+                .in_landscape(sources)
+                .quiet(args.display.quiet)
+                .markdown()
         }
         MatrixFormat::Csv => return view::write_csv(&profile_tables(tables), io.stdout),
         MatrixFormat::Json => {
@@ -229,7 +239,7 @@ fn print_tables<'t>(
                 ProfilePage::new(profile, written, subject, Ok(first), options)
             };
             let pages = tables.into_iter().map(page).collect();
-            pages::render_profiles_page(pages, PageFrame::default(), options)
+            pages::render_profiles_page(pages, PageFrame::default(), sources, options)
         }
     };
     io.stdout.write_all(text.as_bytes())

@@ -178,7 +178,11 @@ fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a
 fn print_uses(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
         UsesFormat::Table => io.render(view.text(), args.display.quiet, args.display.color),
-        UsesFormat::Markdown => view.markdown().quiet(args.display.quiet).markdown(),
+        UsesFormat::Markdown => view
+            .markdown()
+            .in_landscape(view.sources)
+            .quiet(args.display.quiet)
+            .markdown(),
         UsesFormat::Csv => uses::csv(view),
         UsesFormat::Json => return io.print_json(&uses::json(view)),
     };

@@ -2,8 +2,9 @@
 
 use super::{Comparison, ObjectDetails};
 use crate::analysis::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
-use crate::analysis::source_map::SourceMap;
-use crate::base::source::Sources;
+use crate::analysis::source_map::{Reach, SourceMap};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{Place, Sources};
 use crate::ops::diff::{NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
@@ -15,12 +16,16 @@ impl Comparison<'_> {
         let map = SourceMap::new(sources);
         let mut removals = Vec::new();
         for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
-            details.origin = map.trace(object.item.name_at());
+            details.origin = locate_name(object.item.name_at(), &map);
             removals.extend(details.changes.iter().map(|change| {
                 let removed = change.old.filter(|_| change.new.is_none());
                 map.locate_removal(removed?)
             }));
-            locate_details(details, &map);
+            let reach = match object.item.object.kind {
+                ObjectKind::Shoot => Reach::Entry,
+                _ => Reach::Surroundings,
+            };
+            locate_details(details, reach, &map);
         }
         for question in &mut self.diff.open {
             locate_question(question, &map);
@@ -36,15 +41,20 @@ impl Comparison<'_> {
     }
 }
 
-fn locate_details(details: &mut ObjectDetails<'_>, map: &SourceMap<'_>) {
+/// Locates the name of an object, or the place of its removal.
+fn locate_name(name: Place, map: &SourceMap<'_>) -> Option<Place> {
+    map.locate_removal(name).or_else(|| map.trace(name))
+}
+
+fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap<'_>) {
     for change in &mut details.changes {
         let fields = list_causing_fields(change);
         change.old = change.old.map(|old| map.trace(old).unwrap_or(old));
-        change.new = change.new.map(|new| map.locate_edit(new, fields));
+        change.new = change.new.map(|new| map.locate_edit(new, fields, reach));
     }
-    locate_risks(&mut details.risks, map);
+    locate_risks(&mut details.risks, reach, map);
     if let Some((risks, question)) = &mut details.orphan_risks {
-        locate_risks(risks, map);
+        locate_risks(risks, reach, map);
         locate_question(question, map);
     }
     for field in details
@@ -52,7 +62,7 @@ fn locate_details(details: &mut ObjectDetails<'_>, map: &SourceMap<'_>) {
         .iter_mut()
         .chain(&mut details.other_edits)
     {
-        field.place = map.locate_edit(field.place, &[&field.path]);
+        field.place = map.locate_edit(field.place, &[&field.path], Reach::Entry);
     }
 }
 
@@ -67,9 +77,9 @@ fn list_causing_fields(change: &Change<'_>) -> &'static [&'static str] {
     }
 }
 
-fn locate_risks(risks: &mut [ShootRisk<'_>], map: &SourceMap<'_>) {
+fn locate_risks(risks: &mut [ShootRisk<'_>], reach: Reach, map: &SourceMap<'_>) {
     for place in risks.iter_mut().flat_map(|risk| &mut risk.place) {
-        *place = map.locate_edit(*place, EXPIRATION_FIELDS);
+        *place = map.locate_edit(*place, EXPIRATION_FIELDS, reach);
     }
 }
 
@@ -81,17 +91,18 @@ fn locate_question(question: &mut OpenQuestion, map: &SourceMap<'_>) {
 
 fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>) {
     for shoot in &mut plan.shoots {
-        shoot.place = map.trace(shoot.place).unwrap_or(shoot.place);
+        shoot.place = locate_name(shoot.place, map).unwrap_or(shoot.place);
         for removal in &mut shoot.removed_pools {
-            removal.place = map.locate_edit(removal.place, &["maximum"]);
+            removal.place = map.locate_edit(removal.place, &["maximum"], Reach::Entry);
         }
         for hibernation in &mut shoot.hibernations {
-            hibernation.place = map.locate_edit(hibernation.place, &["spec.hibernation"]);
+            hibernation.place =
+                map.locate_edit(hibernation.place, &["spec.hibernation"], Reach::Entry);
         }
         for pool in &mut shoot.pools {
-            pool.place = map.locate_edit(pool.place, &[]);
+            pool.place = map.locate_edit(pool.place, &[], Reach::Entry);
             for cause in &mut pool.causes {
-                cause.place = map.locate_edit(cause.place, &[&cause.field]);
+                cause.place = map.locate_edit(cause.place, &[&cause.field], Reach::Entry);
             }
         }
     }

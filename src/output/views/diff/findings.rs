@@ -88,8 +88,12 @@ impl ReportFinding {
 
     pub(crate) fn json(&self, sources: &Sources) -> FindingJson {
         let finding = &self.finding;
-        let source = sources.get(finding.place.file);
-        let position = source.position(finding.place.span.start);
+        // A finding about a whole object has not been traced yet.
+        let place = SourceMap::new(sources)
+            .trace(finding.place)
+            .unwrap_or(finding.place);
+        let source = sources.get(place.file);
+        let position = source.position(place.span.start);
         FindingJson {
             category: self.category,
             fails: self.fails,

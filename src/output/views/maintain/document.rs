@@ -9,6 +9,7 @@ use crate::ops::maintain::{
     MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
     UPDATE_REJECTED, UpdateOutcome, VersionDetails, VersionForecast, WindowForecast,
 };
+use crate::output::profile_order::order_parents_first;
 use crate::output::views::short_artifact_name;
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, Grid, GridRow, Paragraph,
@@ -44,7 +45,7 @@ impl MaintainReport<'_> {
             }
             shoot.text(explain, &mut out);
         }
-        for (index, profile) in self.profiles.iter().enumerate() {
+        for (index, profile) in self.ordered_profiles().into_iter().enumerate() {
             if index > 0 {
                 out.blank();
             }
@@ -53,13 +54,17 @@ impl MaintainReport<'_> {
         out
     }
 
+    fn ordered_profiles(&self) -> Vec<&ProfileForecast<'_>> {
+        order_parents_first(&self.profiles, |profile| profile.name.into())
+    }
+
     pub(crate) fn markdown(&self) -> Document {
         let mut out = Document::default();
         self.shoots
             .iter()
             .for_each(|shoot| shoot.markdown(&mut out));
-        self.profiles
-            .iter()
+        self.ordered_profiles()
+            .into_iter()
             .for_each(|profile| profile.markdown(&mut out));
         out.blank();
         out

@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{group_by_key, pluralize};
 use crate::analysis::projects::Projects;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::MaintenanceForecast;
 use crate::output::csv::write_record;
 use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, share_layout};
 
 /// The projects that have updates or failures, by name.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -77,7 +77,9 @@ impl<'a> ProjectUpdates<'a> {
     /// Renders one section per project.
     pub(crate) fn document(&self) -> Document {
         let mut out = Document::default();
-        for project in &self.0 {
+        let mut tables: Vec<_> = self.0.iter().map(AffectedProject::table).collect();
+        share_layout(&mut tables);
+        for (project, table) in self.0.iter().zip(tables) {
             let shoots = pluralize(project.shoots.len(), "Shoot");
             out.blank();
             out.heading(match project.name.as_str() {
@@ -87,7 +89,10 @@ impl<'a> ProjectUpdates<'a> {
             if let Some(owner) = &project.owner {
                 out.wrapped(0, format!("Owner: {owner}"));
             }
-            out.push(DocumentBlock::Table(project.table()));
+            out.push(DocumentBlock::Table(table));
+            if let Some(creators) = project.list_creators() {
+                out.wrapped(0, format!("Created by: {creators}"));
+            }
             let mut explained = HashSet::new();
             for (_, update) in project.updates() {
                 for reason in &update.reasons {
@@ -139,8 +144,18 @@ impl<'a> AffectedProject<'a> {
         shoots.flat_map(|shoot| shoot.updates.iter().map(move |update| (shoot, update)))
     }
 
+    /// The creators are no column, because an address can be as wide as all others together.
+    fn list_creators(&self) -> Option<String> {
+        let shoots = self.shoots.iter();
+        let creators = shoots.filter_map(|shoot| Some((shoot.created_by.as_deref()?, shoot.name)));
+        let creators: Vec<_> = group_by_key(creators)
+            .into_iter()
+            .map(|(creator, names)| format!("{creator} ({})", names.join(", ")))
+            .collect();
+        (!creators.is_empty()).then(|| creators.join(", "))
+    }
+
     fn table(&self) -> DocumentTable {
-        let has_creators = self.shoots.iter().any(|shoot| shoot.created_by.is_some());
         let columns = [
             "Shoot",
             "Pools",
@@ -149,9 +164,7 @@ impl<'a> AffectedProject<'a> {
             "From",
             "To",
             "Update",
-        ]
-        .into_iter();
-        let columns = columns.chain(has_creators.then_some("Created by"));
+        ];
         let mut table = DocumentTable::new(columns, ColumnWidths::Within);
         for (shoot, update) in self.updates() {
             let date = describe_date(update.date);
@@ -168,8 +181,7 @@ impl<'a> AffectedProject<'a> {
                 update.to.unwrap_or("—"),
                 update.outcome.code(),
             ];
-            let creator = has_creators.then(|| shoot.created_by.as_deref().unwrap_or("—"));
-            table.row(cells.into_iter().chain(creator));
+            table.row(cells);
         }
         table
     }

@@ -13,7 +13,7 @@ pub(crate) use markdown::render_markdown as markdown;
 pub(crate) use names::{
     column_group, column_names, label_lines, list_flavor_labels, list_footnotes,
 };
-pub(crate) use notation::{CellTone, TableNotation, cell_tone};
+pub(crate) use notation::{CellTone, TableNotation, cell_tone_at};
 pub(crate) use text::render_text as text;
 
 /// Terminal display options, determined by `cli`.

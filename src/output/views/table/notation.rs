@@ -61,6 +61,8 @@ const ASCII: TableNotation = TableNotation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CellTone {
     Good,
+    /// Would be good, but the version has expired.
+    Expired,
     /// Compatible, with a caveat.
     Mixed,
     No,
@@ -468,8 +470,24 @@ impl LegendItem {
     }
 }
 
+/// Returns the tone of a cell. An expired version may be compatible, but cannot be chosen.
+pub(crate) fn cell_tone_at(
+    table: &ProfileTable<'_>,
+    row: &TableRow<'_>,
+    column: &TableColumn<'_>,
+) -> CellTone {
+    let listed = row.listed.as_ref().map(|listed| listed.classification);
+    let expired = Some(CurrentClassification::Known(Classification::Expired));
+    match cell_tone(table.mark(row, column)) {
+        CellTone::Good if column.classification == expired || listed == expired => {
+            CellTone::Expired
+        }
+        tone => tone,
+    }
+}
+
 /// Returns the colour category of a cell.
-pub(crate) fn cell_tone(cell: &CellValue<'_>) -> CellTone {
+fn cell_tone(cell: &CellValue<'_>) -> CellTone {
     match cell {
         CellValue::Default { classification, .. }
             if *classification != Classification::Supported =>

@@ -8,7 +8,7 @@ use crate::base::sanitize::escape_name;
 use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
 use crate::output::views::table::TableDisplayOptions;
 use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
-use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone};
+use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
 use crate::output::wrap::{LongWordPolicy, display_width};
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
@@ -255,7 +255,7 @@ impl<'p, 't> TableLayout<'p, 't> {
                 let index = self.table.cell_index(row, column);
                 TableCell::lines(
                     self.cells[index].lines(),
-                    tone_style(cell_tone(&self.table.cells[index])),
+                    tone_style(cell_tone_at(self.table, row, column)),
                 )
             }));
             table.row(line);
@@ -450,7 +450,7 @@ fn tone_style(tone: CellTone) -> TextStyle {
     match tone {
         CellTone::Good => TextStyle::new(Color::Green),
         CellTone::Mixed => TextStyle::new(Color::Yellow),
-        CellTone::No => TextStyle::new(Color::Grey),
+        CellTone::No | CellTone::Expired => TextStyle::new(Color::Grey),
         CellTone::Wrong => TextStyle::new(Color::Red).bold(),
     }
 }

@@ -5,7 +5,7 @@ use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
-    for profile in view.profiles() {
+    for profile in view.ordered_profiles() {
         document.heading(messages::format_title(profile));
         document.paragraph(0, messages::format_subtitle(profile, &view));
         let mut table = DocumentTable::new(

@@ -9,6 +9,7 @@ mod text;
 use crate::analysis::uses::{EntryUsage, ProfileUses, UsageIndex};
 use crate::base::source::Sources;
 use crate::output::Document;
+use crate::output::profile_order::{Kinship, order_parents_first};
 
 pub use csv::csv;
 pub use json::{SCHEMA_VERSION, UsesReport, json};
@@ -48,6 +49,14 @@ impl<'v> UsesView<'v> {
     /// Returns the requested profiles, excluding context.
     fn profiles(&self) -> impl Iterator<Item = &'v ProfileUses<'v>> + use<'v> {
         self.uses.profiles.iter().filter(|profile| profile.asked)
+    }
+
+    /// Returns the requested profiles in the order for a reader.
+    fn ordered_profiles(&self) -> Vec<&'v ProfileUses<'v>> {
+        order_parents_first(self.profiles(), |profile| Kinship {
+            family: profile.parent.or(Some(*profile.item.object.meta.name)),
+            is_child: profile.parent.is_some(),
+        })
     }
 
     /// Returns the entries that match the filter.

@@ -14,7 +14,7 @@ const INDENT: usize = 4;
 
 pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
-    for profile in view.profiles() {
+    for profile in view.ordered_profiles() {
         document.line([StyledText::new(
             messages::format_title(profile),
             TextStyle::BOLD,

@@ -513,7 +513,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
             .map(|(name, value)| (name.as_str(), value.clone())),
     );
     let setup = r#"git switch -qc topic
-        echo "{\"merge_group\": {\"base_sha\": \"$(git rev-parse origin/main)\"}}" > .git/event.json"#;
+        echo "{\"merge_group\": {\"base_sha\": \"$(git rev-parse origin/main)\", \"head_sha\": \"$(git rev-parse HEAD)\"}}" > .git/event.json"#;
     assert!(run(&dir, setup, &env).status.success());
     let outcome = |variables: &str| {
         let script = format!(
@@ -538,8 +538,30 @@ fn the_action_checks_every_proposed_change_or_warns() {
     assert_eq!(outcome("LINT_PATHS=landscape"), linted);
     assert_eq!(outcome("COMMAND=lint"), (1, false, false));
     assert_eq!(outcome("EXTRA_ARGS=--misspelt"), (2, false, false));
-    assert_eq!(
-        outcome("git checkout -q origin/main; GITHUB_EVENT_NAME=pull_request_target"),
-        (2, false, false)
-    );
+    // A push to the default branch is compared with the commit before it.
+    let push = r#"GITHUB_EVENT_NAME=push GITHUB_BASE_REF= GITHUB_REF=refs/heads/main COMMAND=check
+        GITHUB_EVENT_PATH=.git/push.json; git update-ref refs/remotes/origin/main HEAD
+        echo "{\"before\": \"$(git rev-parse HEAD~1)\", \"repository\": {\"default_branch\": \"main\"}}" > .git/push.json"#;
+    assert_eq!(outcome(push), checked);
+    for event in ["pull_request", "pull_request_target", "merge_group"] {
+        let checkout = format!("git checkout -q topic~1; GITHUB_EVENT_NAME={event}");
+        assert_eq!(outcome(&checkout), (2, false, false), "{event}");
+    }
+}
+
+#[test]
+#[ignore = "requires Kustomize"]
+fn the_action_renders_on_a_push() {
+    let profile = &example_files(&file("docs/guide/ci.md"))["landscape/profile.yaml"];
+    let overlay = "resources: [profile.yaml]\npatches:\n- target: {kind: CloudProfile}\n  \
+        patch: '[{op: replace, path: /spec/kubernetes/versions/0/classification, value: VALUE}]'\n";
+    let with = BTreeMap::from([("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned())]);
+    for (value, code) in [("supported", 0), ("stable", 1)] {
+        let dir = Dir::with(&[
+            ("profile.yaml", profile.as_str()),
+            ("kustomization.yaml", &overlay.replace("VALUE", value)),
+        ]);
+        let (ran, _) = act(&dir, &yaml(&file("action.yml")), &with);
+        assert_eq!(ran.status.code(), Some(code), "{}", text(&ran));
+    }
 }

@@ -1,0 +1,115 @@
+//! Describes the codes that `check` and `diff` report in place of a rule name.
+
+pub(super) struct CodeDescription {
+    code: &'static str,
+    pub title: &'static str,
+    pub help: &'static str,
+}
+
+const fn row(code: &'static str, title: &'static str, help: &'static str) -> CodeDescription {
+    CodeDescription { code, title, help }
+}
+
+/// Describes a code that is missing from the table, so that output is valid in any case.
+const OTHER: CodeDescription = row(
+    "",
+    "A result of checking a change.",
+    "The message says what was found. `cpcap check` prints the complete report.",
+);
+
+const CODES: &[CodeDescription] = &[
+    row(
+        "check/deleted-in-use",
+        "A profile is deleted while it is in use.",
+        "Move its Shoots and NamespacedCloudProfiles to another profile first. `cpcap uses` lists them.",
+    ),
+    row(
+        "check/denied",
+        "A change matches `--deny-impact`.",
+        "Revert the change, or remove its kind from `--deny-impact`.",
+    ),
+    row(
+        "check/duplicate-object",
+        "An object is defined more than once.",
+        "Rename or remove one of the definitions. Otherwise the last one to be applied overwrites the others.",
+    ),
+    row(
+        "check/nodes",
+        "The change adds, removes or updates nodes.",
+        "Check that the effect and its timing are intended.",
+    ),
+    row(
+        "check/policy-changed",
+        "The change modifies the check itself.",
+        "Review the edit to the settings, baseline, suppressions or exports, because it applies to this change too.",
+    ),
+    row(
+        "check/renamed",
+        "An object is compared with one of a different name.",
+        "A name cannot be changed. Applying the manifest creates a new object.",
+    ),
+    row(
+        "check/risk",
+        "The change harms running Shoots.",
+        "Run `cpcap explain risks` for how to avoid each risk. To accept an intended one, add it to `check.accept` in .cpcap.yaml.",
+    ),
+    row(
+        "check/target-moved",
+        "The target branch has newer commits.",
+        "They were not checked together with this change. Merge or rebase to include them.",
+    ),
+    row(
+        "check/unknown",
+        "The result of the change cannot be determined.",
+        "Supply the profiles, Shoots or values that the message names.",
+    ),
+    row(
+        "input/empty-landscape",
+        "A landscape has no Gardener objects.",
+        "Check its `sources` in .cpcap.yaml.",
+    ),
+    row(
+        "input/no-shoots",
+        "The input has no Shoots for a changed profile.",
+        "Pass the live Shoots with `--stored` or `--live`.",
+    ),
+    row(
+        "input/not-read",
+        "A file was skipped.",
+        "Make the file readable, or add it to `exclude` in .cpcap.yaml.",
+    ),
+    row(
+        "input/not-rendered",
+        "A chart, kustomization or template was not rendered.",
+        "Add it to a landscape in .cpcap.yaml, or to `exclude` if it has no Gardener objects.",
+    ),
+    row(
+        "input/outdated-export",
+        "The export of the live objects is older than the base.",
+        "Export the objects again, or use `--live`.",
+    ),
+    row(
+        "input/partial-fleet",
+        "The result depends on Shoots that were not read.",
+        "Read the Shoots of all namespaces, or add `shoots` to `check.allow-missing` in .cpcap.yaml.",
+    ),
+    row(
+        "input/shoot-not-stored",
+        "A changed Shoot is not among the stored ones.",
+        "Check its name and namespace, and that the export is complete.",
+    ),
+    row(
+        "input/undeployed-edit",
+        "The change undoes an edit that the stored Shoot does not have.",
+        "Check that the earlier edit was not deployed, or export the objects again.",
+    ),
+    row(
+        "input/unrendered-edit",
+        "An edit reaches no rendered object.",
+        "Render the chart with values that use the edited lines, so that they are checked.",
+    ),
+];
+
+pub(super) fn describe_code(code: &str) -> &'static CodeDescription {
+    CODES.iter().find(|row| row.code == code).unwrap_or(&OTHER)
+}
