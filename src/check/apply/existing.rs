@@ -8,8 +8,35 @@ use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::passes::AppliedObject;
-use crate::check::apply::simulation::{ObjectChange, simulate_changes};
+use crate::check::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
 use crate::check::apply::store::Store;
+
+/// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
+pub(crate) fn simulate_over_base<'a>(
+    mut store: Store<'a>,
+    changes: &[ObjectChange<'a>],
+    exports: &'a [DecodedObject<'a>],
+    is_incomplete: bool,
+) -> Simulation<'a> {
+    store.is_incomplete = is_incomplete;
+    let base = BaseDeployment {
+        store: store.clone(),
+        changes,
+        exports,
+        findings: OnceCell::new(),
+    };
+    let mut simulation = simulate(store, changes, exports, &|object| {
+        base.explains_rejection(object)
+    });
+    for object in &mut simulation.objects {
+        let existing = base.take_existing(object);
+        if !existing.is_empty() {
+            simulation.drifted.insert(object.request.id);
+            simulation.existing.extend(existing);
+        }
+    }
+    simulation
+}
 
 /// The rule, field and value of a finding. Its location and wording can change with other objects.
 type FindingKey = (&'static str, FieldPath, Option<String>);
@@ -21,37 +48,24 @@ fn identify_finding(finding: &Finding, manifest: &DecodedObject<'_>) -> FindingK
 }
 
 /// The deployment of the base, which is simulated only if an untouched object has a finding.
-pub(super) struct BaseDeployment<'c, 'a> {
+struct BaseDeployment<'c, 'a> {
+    /// Empty.
     store: Store<'a>,
     changes: &'c [ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
     findings: OnceCell<HashMap<usize, Vec<FindingKey>>>,
 }
 
-impl<'c, 'a> BaseDeployment<'c, 'a> {
-    /// `store` is empty.
-    pub(super) fn new(
-        store: Store<'a>,
-        changes: &'c [ObjectChange<'a>],
-        exports: &'a [DecodedObject<'a>],
-    ) -> Self {
-        Self {
-            store,
-            changes,
-            exports,
-            findings: OnceCell::new(),
-        }
-    }
-
+impl BaseDeployment<'_, '_> {
     /// Whether the change leaves the object alone, and the base has all reasons for its rejection.
-    pub(super) fn explains_rejection(&self, object: &AppliedObject<'_>) -> bool {
+    fn explains_rejection(&self, object: &AppliedObject<'_>) -> bool {
         let mut findings = object.findings.iter().zip(self.mark_existing(object));
         !self.changes[object.request.id].is_changed
             && findings.all(|(finding, exists)| exists || !is_rejection(finding))
     }
 
     /// Removes and returns the findings of an untouched object that the base has too.
-    pub(super) fn take_existing(&self, object: &mut AppliedObject<'_>) -> Vec<Finding> {
+    fn take_existing(&self, object: &mut AppliedObject<'_>) -> Vec<Finding> {
         let mut marks = self.mark_existing(object).into_iter();
         let exists = |_: &mut Finding| marks.next() == Some(true);
         object.findings.extract_if(.., exists).collect()

@@ -24,11 +24,12 @@ mod store;
 mod update;
 
 pub use admission::is_rejection;
+pub(crate) use existing::simulate_over_base;
 pub use object::ApplyRequest;
 pub(crate) use object::MaterializedObjects;
 pub(crate) use outdated::OutdatedExports;
 pub use passes::AppliedObject;
-pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes, simulate_over_base};
+pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
 pub(crate) use snapshot::StoredForms;
 pub use store::{ApplyResponse, ApplyStatus, Store};
 pub use update::{lint_applied, rejections_caused_by};

@@ -8,7 +8,6 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::assumptions::{self, AppliedRevision};
-use crate::check::apply::existing::BaseDeployment;
 use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
 };
@@ -60,7 +59,7 @@ pub(crate) struct Simulation<'a> {
     /// The findings in untouched objects that deploying the base has too.
     pub existing: Vec<Finding>,
     /// The untouched objects that have such findings.
-    drifted: HashSet<usize>,
+    pub(super) drifted: HashSet<usize>,
     before: Store<'a>,
     after: Store<'a>,
 }
@@ -135,34 +134,15 @@ pub(crate) fn simulate_changes<'a>(
     is_incomplete: bool,
 ) -> Simulation<'a> {
     store.is_incomplete = is_incomplete;
-    simulate(store, changes, exports, None)
+    simulate(store, changes, exports, &|_| false)
 }
 
-/// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
-pub(crate) fn simulate_over_base<'a>(
+/// `is_existing` tells the rejections that the change has no part in.
+pub(super) fn simulate<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    is_incomplete: bool,
-) -> Simulation<'a> {
-    store.is_incomplete = is_incomplete;
-    let base = BaseDeployment::new(store.clone(), changes, exports);
-    let mut simulation = simulate(store, changes, exports, Some(&base));
-    for object in &mut simulation.objects {
-        let existing = base.take_existing(object);
-        if !existing.is_empty() {
-            simulation.drifted.insert(object.request.id);
-            simulation.existing.extend(existing);
-        }
-    }
-    simulation
-}
-
-fn simulate<'a>(
-    mut store: Store<'a>,
-    changes: &[ObjectChange<'a>],
-    exports: &'a [DecodedObject<'a>],
-    base: Option<&BaseDeployment<'_, 'a>>,
+    is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
 ) -> Simulation<'a> {
     let mut findings = Vec::new();
     for (id, change) in changes.iter().enumerate() {
@@ -196,7 +176,7 @@ fn simulate<'a>(
         possible_users,
     } = assumptions::apply_without_guessing(&mut before, &requests);
     if is_merging {
-        explain_results(&mut objects, [&before, &after], base, &mut findings);
+        explain_results(&mut objects, [&before, &after], is_existing, &mut findings);
         assumptions::add_findings(&mut objects, assumed);
         for object in objects
             .iter_mut()
@@ -231,14 +211,13 @@ fn simulate<'a>(
 fn explain_results<'a>(
     objects: &mut [AppliedObject<'a>],
     [before, after]: [&Store<'a>; 2],
-    base: Option<&BaseDeployment<'_, 'a>>,
+    is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
     findings: &mut Vec<Finding>,
 ) {
     retained::explain_retained_fields(objects, after);
     // An existing rejection must not hide that the change needs an order.
-    let is_newly_rejected = |object: &AppliedObject<'a>| {
-        object.is_rejected() && !base.is_some_and(|base| base.explains_rejection(object))
-    };
+    let is_newly_rejected =
+        |object: &AppliedObject<'a>| object.is_rejected() && !is_existing(object);
     if objects.iter().any(is_newly_rejected) {
         drift::explain_assumed_versions(objects, after);
         advice::explain_dependencies(objects, after);

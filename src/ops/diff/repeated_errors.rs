@@ -73,14 +73,13 @@ pub(super) fn merge_drift_warnings(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Drops the errors that the API server reports only after their cause, which is among `errors` or
-/// `others`, is fixed.
+/// Drops the errors that follow from one among `errors` or `others`.
 pub(crate) fn drop_follow_up_errors(errors: &mut Vec<Finding>, others: &[Finding]) {
     let roots = errors.iter().chain(others);
     let roots = roots.filter(|error| error.cause.is_none() && error.severity == Severity::Error);
     let roots: HashSet<_> = roots.map(|error| (error.rule, error.place)).collect();
     errors.retain(|error| {
-        let cause = error.cause.as_ref().filter(|_| error.afterwards);
+        let cause = error.cause.as_ref();
         !cause.is_some_and(|cause| roots.contains(&(cause.rule, cause.place)))
     });
 }
