@@ -221,7 +221,6 @@ fn explain_results<'a>(
     if objects.iter().any(is_newly_rejected) {
         drift::explain_assumed_versions(objects, after);
         advice::explain_dependencies(objects, after);
-        advice::point_to_old_manifests(objects, after);
         advice::explain_profile_restrictions(objects, before);
         advice::explain_existing_errors(objects, before);
     } else if after.mode == ApplyMode::Flux {
@@ -229,6 +228,7 @@ fn explain_results<'a>(
     } else {
         advice::report_order(objects, before, findings);
     }
+    advice::point_to_old_manifests(objects, after);
     if after.mode.is_server_side() {
         dry_run::resend_unchanged(objects, before, after);
     }

@@ -7,6 +7,7 @@ mod causes;
 mod coverage;
 mod edit_keys;
 mod failures;
+mod fleet;
 mod nodes;
 mod policy;
 mod removals;
@@ -151,6 +152,9 @@ impl<'a> Assessment<'a> {
         // The risks of a profile without Shoots take the place of its note.
         for note in diff.notes.iter().filter(|note| note.rule != NO_SHOOTS) {
             let category = match rules::find(note.rule).map(|rule| &rule.check) {
+                _ if fleet::depends_on_unseen_shoots(note, comparison, sources, policy) => {
+                    Category::Unknown
+                }
                 _ if CoverageGap::from_code(note.rule).is_some() => Category::Gap,
                 Some(RuleCheck::Apply) => Category::Advice,
                 _ => Category::Note,

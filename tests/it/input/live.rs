@@ -161,6 +161,25 @@ fn one_project_does_not_vouch_for_a_removal() {
 }
 
 #[test]
+fn a_forced_upgrade_in_other_projects_needs_notice() {
+    for (date, exit) in [
+        ("2026-12-01", Exit::Findings),
+        ("2027-06-01", Exit::Success),
+    ] {
+        let expiring = format!("1.31.7, expirationDate: '{date}T00:00:00Z'");
+        let args = [
+            "diff",
+            "profile.yaml",
+            "new.yaml",
+            "--deny-unchecked",
+            "--now=2026-11-27",
+        ];
+        let ran = run_as_member(&profile().replace("1.31.7", &expiring), &args);
+        assert_eq!(ran.exit, exit, "{}{}", ran.stdout, ran.stderr);
+    }
+}
+
+#[test]
 fn retire_does_not_remove_what_only_one_project_has_stopped_using() {
     let ran = run_as_member(
         "",

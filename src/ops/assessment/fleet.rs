@@ -1,0 +1,26 @@
+//! Applies the policy to the expiration dates of a profile whose Shoots were read only in part.
+
+use super::{LandscapePolicy, RiskDecision};
+use crate::analysis::impact::find_potential_risk;
+use crate::analysis::landscape::fleet::describe_partial_fleet;
+use crate::base::coverage::PARTIAL_FLEET;
+use crate::base::finding::Finding;
+use crate::base::source::Sources;
+use crate::ops::diff::Comparison;
+
+/// Whether `note` is about a profile change that would fail if an unseen Shoot were affected.
+pub(super) fn depends_on_unseen_shoots(
+    note: &Finding,
+    comparison: &Comparison<'_>,
+    sources: &Sources,
+    policy: LandscapePolicy<'_>,
+) -> bool {
+    note.rule == PARTIAL_FLEET
+        && comparison.objects().any(|object| {
+            let changes = object.details.changes.iter();
+            let mut risks = changes.filter_map(find_potential_risk);
+            object.item.subject_id() == note.subject_id()
+                && describe_partial_fleet(object.item, sources).is_some()
+                && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)
+        })
+}
