@@ -383,9 +383,24 @@ impl DeferredSignals {
     }
 }
 
+static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
+
+/// Whether a termination signal is waiting for [`with_signals_deferred`] to end.
+pub(super) fn has_deferred_signal() -> bool {
+    let signals = SIGNALS.get();
+    signals.is_some_and(|signals| signals.waiting.load(Ordering::SeqCst) != 0)
+}
+
+/// Creates a temporary directory that only the current user can enter.
+pub(super) fn create_private_directory() -> io::Result<tempfile::TempDir> {
+    let mut builder = tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder.prefix("cpcap-").tempdir()
+}
+
 /// Runs `work`, and only then acts on a termination signal. Calls can be nested.
 pub(super) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
-    static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
     let signals = SIGNALS.get_or_init(DeferredSignals::new);
     if !signals.idle.swap(false, Ordering::SeqCst) {
         return work();

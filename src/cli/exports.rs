@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 use crate::analysis::landscape::export::{
     HEAD_BYTES, decode_head, is_compressed_export, is_export,
@@ -20,6 +21,11 @@ use crate::cli::settings::LoadedConfig;
 pub(super) enum ExportOrigin {
     /// A file, a directory or a glob, relative to the working directory.
     Path(PathBuf),
+    /// A file as the base revision has it.
+    Committed {
+        name: String,
+        bytes: Rc<[u8]>,
+    },
     Stdin,
     Cluster,
 }

@@ -6,10 +6,14 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
+use crate::cli::disk;
+
 /// The number of bytes kept from standard error.
 const MAX_STDERR: u64 = 8 << 10;
 /// The number of bytes that are passed on at a time when output is streamed.
 const CHUNK_SIZE: usize = 64 << 10;
+/// How often to look for a deferred signal while a program runs.
+const SIGNAL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long to wait for the rest of a program's output once its result is known.
 const GRACE_PERIOD: Duration = Duration::from_secs(2);
 
@@ -70,8 +74,6 @@ pub(super) fn capture_output(
     limits: ProcessLimits,
 ) -> Result<Vec<u8>, ProcessError> {
     let started = Instant::now();
-    let remaining = || limits.timeout.saturating_sub(started.elapsed());
-    let timed_out = || ProcessError::TimedOut(limits.timeout);
     command
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -83,9 +85,7 @@ pub(super) fn capture_output(
     }
     let stdout = read_in_background(child.0.stdout.take(), limits.max_output.saturating_add(1))?;
     let stderr = read_in_background(child.0.stderr.take(), MAX_STDERR)?;
-    let output = stdout
-        .recv_timeout(remaining())
-        .map_err(|_| timed_out())??;
+    let output = receive_output(&stdout, started, limits.timeout)?;
     if output.len() as u64 > limits.max_output {
         return Err(ProcessError::TooMuchOutput);
     }
@@ -93,24 +93,46 @@ pub(super) fn capture_output(
     Ok(output)
 }
 
+/// Also fails if cpcap is about to be terminated, so that the caller can clean up.
+fn require_time_left(started: Instant, timeout: Duration) -> Result<(), ProcessError> {
+    if disk::has_deferred_signal() {
+        Err(ProcessError::Io(io::ErrorKind::Interrupted.into()))
+    } else if started.elapsed() >= timeout {
+        Err(ProcessError::TimedOut(timeout))
+    } else {
+        Ok(())
+    }
+}
+
+fn receive_output(
+    pipe: &Receiver<io::Result<Vec<u8>>>,
+    started: Instant,
+    timeout: Duration,
+) -> Result<Vec<u8>, ProcessError> {
+    loop {
+        let remaining = timeout.saturating_sub(started.elapsed());
+        match pipe.recv_timeout(remaining.min(SIGNAL_INTERVAL)) {
+            Ok(output) => return Ok(output?),
+            Err(RecvTimeoutError::Timeout) => require_time_left(started, timeout)?,
+            Err(RecvTimeoutError::Disconnected) => return Err(ProcessError::TimedOut(timeout)),
+        }
+    }
+}
+
 fn wait_for_success(
     child: &mut ChildGuard,
     stderr: &Receiver<io::Result<Vec<u8>>>,
     (started, timeout): (Instant, Duration),
 ) -> Result<(), ProcessError> {
-    let remaining = || timeout.saturating_sub(started.elapsed());
-    let timed_out = || ProcessError::TimedOut(timeout);
     loop {
         match child.0.try_wait()? {
             Some(status) if status.success() => return Ok(()),
             Some(_) => break,
-            None if remaining().is_zero() => return Err(timed_out()),
-            None => thread::sleep(Duration::from_millis(1)),
+            None => require_time_left(started, timeout)?,
         }
+        thread::sleep(Duration::from_millis(1));
     }
-    let message = stderr
-        .recv_timeout(remaining())
-        .map_err(|_| timed_out())??;
+    let message = receive_output(stderr, started, timeout)?;
     let message = String::from_utf8_lossy(&message);
     Err(ProcessError::Failed(
         message.split_whitespace().collect::<Vec<_>>().join(" "),

@@ -33,9 +33,16 @@ pub(super) struct InputReader<'a> {
 }
 
 impl<'a> InputReader<'a> {
-    /// Loads the configuration file, if there is one.
-    pub(crate) fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
-        let config = settings::load_config(&options.file, io)?;
+    /// Loads the configuration file, if there is one. `with` has the values of `--with`.
+    pub(crate) fn new(
+        options: &'a InputArgs,
+        with: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> CliResult<Self> {
+        let mut config = settings::load_config(&options.file, io)?;
+        if let Some(config) = &mut config {
+            config.confine_inputs(options, with, io)?;
+        }
         let exclude = settings::exclude_patterns(config.as_ref());
         Ok(Self {
             options,

@@ -1,7 +1,12 @@
 //! How `cpcap check` accounts for the files that a change touches.
 
+use std::collections::HashSet;
+
 use schemars::JsonSchema;
 use serde::Serialize;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::source::FileId;
 
 /// What the check did with a changed file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -17,6 +22,7 @@ pub(crate) enum FileDecision {
 
 /// A file that was added, modified or deleted.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct ChangedFile {
     /// The path, relative to the working directory.
     pub path: String,
@@ -24,6 +30,8 @@ pub(crate) struct ChangedFile {
     pub decision: FileDecision,
     /// The reason for the decision.
     pub reason: String,
+    /// Whether it has a Gardener object, or is a template, patch or value that one is made from.
+    pub feeds_objects: bool,
 }
 
 /// A change that can weaken the check.
@@ -38,4 +46,14 @@ pub(crate) struct PolicyChange {
 pub(crate) struct ChangeReview {
     pub files: Vec<ChangedFile>,
     pub policy_changes: Vec<PolicyChange>,
+}
+
+/// The manifests of a landscape, without its context and exports.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Definitions {
+    pub old: Vec<InputFile>,
+    pub new: Vec<InputFile>,
+    /// The new manifests that certainly go to one garden. The directories of a repository without
+    /// configuration may be separate landscapes.
+    pub deployed_together: HashSet<FileId>,
 }

@@ -540,8 +540,10 @@ pub(crate) enum GapEffect {
 /// A file that may define or modify Gardener objects, but whose effect is missing from the input.
 #[derive(Clone, Debug)]
 pub(crate) struct InputGap {
-    /// An empty source that has the file's name.
+    /// A source that has the file's name, and blank lines in place of its contents.
     pub file: FileId,
+    /// The first line concerned, counted from 1.
+    pub line: usize,
     /// Identifies the kind of gap in reports, like a rule name.
     pub code: &'static str,
     pub message: String,

@@ -8,6 +8,7 @@ use crate::base::config::baseline::is_baseline;
 use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
+use crate::cli::repository::split_path;
 
 /// The kind, namespace and name of a Gardener object.
 pub(super) type ObjectIdentity = (ObjectKind, String, String);
@@ -159,6 +160,19 @@ pub(super) fn has_gardener_name(reference: &str) -> bool {
         matches!(last_word, "shoot" | "shoots")
             || part.replace(['-', '_'], "").contains("cloudprofile")
     })
+}
+
+/// Returns whether a file is only read by people, whatever objects it quotes.
+pub(super) fn is_documentation(path: &str) -> bool {
+    const EXTENSIONS: [&str; 17] = [
+        "adoc", "asciidoc", "diff", "example", "golden", "htm", "html", "log", "markdown", "md",
+        "mdx", "org", "patch", "rst", "sample", "snap", "txt",
+    ];
+    let name = split_path(path).1.to_lowercase();
+    match name.rsplit_once('.') {
+        Some((_, extension)) => EXTENSIONS.contains(&extension),
+        None => ["changelog", "license", "notes", "readme"].contains(&name.as_str()),
+    }
 }
 
 pub(super) fn first_word(text: &str) -> &str {

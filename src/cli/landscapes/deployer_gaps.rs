@@ -1,6 +1,7 @@
 //! Finds the Flux, Argo CD and helmfile definitions whose effect on Gardener objects is unknown.
 
 use crate::base::yaml::{self, YamlDocument};
+use crate::cli::landscapes::content::parse_documents;
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::inventory::{SourceInventory, has_file_in, values_files};
@@ -94,6 +95,42 @@ impl ManifestLoader<'_> {
         }
     }
 
+    /// A file that a landscape passes to Helm can also set the parameters of an ApplicationSet.
+    fn find_changed_parameters(
+        &mut self,
+        deployer: &Deployer,
+        files: &[&str],
+        search: GapSearch<'_>,
+    ) {
+        let (Some(base), parameters) = (self.base, deployer.list_parameters()) else {
+            return;
+        };
+        for file in files.iter().filter(|_| !parameters.is_empty()) {
+            if !self.cache.values_paths.contains(*file)
+                || !self.is_changed(file)
+                || self.is_excluded(file)
+            {
+                continue;
+            }
+            let read = |tree: &FileTree| parse_documents(&tree.read_lossy(file)).pop();
+            let Some((old, new)) = read(base).zip(read(self.head)) else {
+                continue;
+            };
+            if let Some(pointer) = parameters
+                .iter()
+                .find(|key| old.pointer(key) != new.pointer(key))
+            {
+                let problem = format!(
+                    "changes the parameter `{}` of {}, which was not rendered",
+                    pointer[1..].replace('/', "."),
+                    deployer.describe()
+                );
+                let help = "check what the generated Application deploys, and to which namespace";
+                self.add_gap(file, &problem, help, search.selects(file));
+            }
+        }
+    }
+
     fn add_deployer_gaps(
         &mut self,
         deployer: &Deployer,
@@ -140,6 +177,7 @@ impl ManifestLoader<'_> {
             self.add_gap(&deployer.file, &problem, &help, is_blocking);
         }
         let mut files = values_files(tree, deployer);
+        self.find_changed_parameters(deployer, &files, search);
         files.retain(|file| {
             !self.cache.values_paths.contains(*file) && search.mode != LoadMode::Selected
         });

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::base::model::object::ObjectKind;
 use crate::cli::landscapes::content::{
     has_gardener_name, has_gardener_values, kinds_in, list_at, names_gardener_kind,
     parse_documents, string_at, strings_in,
@@ -342,6 +343,26 @@ impl Deployer {
         self.value_objects.extend(names.map(str::to_owned));
     }
 
+    /// Returns the parameters of an ApplicationSet's generators that decide what it deploys and
+    /// where, as JSON pointers into a generator's file.
+    pub(crate) fn list_parameters(&self) -> Vec<String> {
+        let mut pointers = Vec::new();
+        if self.kind != DeployerKind::ArgoApplication {
+            return pointers;
+        }
+        for rest in strings_in(&self.settings)
+            .iter()
+            .flat_map(|text| text.split("{{").skip(1))
+        {
+            let expression = rest.split_once("}}").map_or("", |(inside, _)| inside);
+            let paths = expression.split(|c: char| !c.is_alphanumeric() && !"_.-".contains(c));
+            let paths = paths.map(|path| path.trim_matches(['.', '-']));
+            let paths = paths.filter(|path| !path.is_empty());
+            pointers.extend(paths.map(|path| format!("/{}", path.replace('.', "/"))));
+        }
+        pointers
+    }
+
     /// Names the deployer in a message.
     pub(crate) fn describe(&self) -> String {
         format!("the {} `{}`", self.kind.label(), self.name)
@@ -377,7 +398,7 @@ fn select_fields(object: &Value, keys: &[&str]) -> Value {
 }
 
 /// Returns whether a patch can apply to a Gardener object, or to something that configures one.
-fn may_patch_gardener(patch: &Value) -> bool {
+pub(super) fn may_patch_gardener(patch: &Value) -> bool {
     let inline = parse_documents(string_at(patch, "/patch"));
     let target = patch.get("target").or(inline.first()).unwrap_or(patch);
     let kind = string_at(target, "/kind");
@@ -385,4 +406,8 @@ fn may_patch_gardener(patch: &Value) -> bool {
     !kind.bytes().all(|byte| byte.is_ascii_alphanumeric())
         || matches!(kind, "" | "Kustomization" | "HelmRelease" | "ConfigMap")
         || names_gardener_kind(&format!("kind: {kind}"))
+        // A misspelled target matches nothing, which only a build shows.
+        || ObjectKind::ALL
+            .iter()
+            .any(|known| strsim::osa_distance(known.as_str(), kind) <= 1)
 }

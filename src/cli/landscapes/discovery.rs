@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
+use crate::base::source::FileId;
 use crate::cli::landscapes::content::{ObjectIdentity, object_identities};
 use crate::cli::landscapes::deployers::DeployerKind;
 use crate::cli::landscapes::error::SourceError;
@@ -136,12 +137,20 @@ impl ManifestLoader<'_> {
                 .zip(loaded)
                 .for_each(|(combined, part)| combined.extend(part));
         }
+        let list_files = |loaded: &LoadedSources| -> Vec<FileId> {
+            loaded.manifests.iter().map(|input| input.file).collect()
+        };
         if clusters.is_empty() {
-            return Ok(vec![self.assemble(None, shared)]);
+            let deployed = roots.values().flat_map(|[new, _]| list_files(new));
+            return Ok(vec![LandscapeManifests {
+                deployed_together: deployed.collect(),
+                ..self.assemble(None, shared)
+            }]);
         }
         let mut landscapes = Vec::new();
         for (root, name) in &clusters {
             let mut sides = roots.remove(root).unwrap_or_default();
+            let deployed = list_files(&sides[0]);
             for (side, shared) in sides.iter_mut().zip(&shared) {
                 let own = side.manifests.len();
                 side.extend(shared);
@@ -153,7 +162,10 @@ impl ManifestLoader<'_> {
                 });
                 side.manifests.extend(others);
             }
-            landscapes.push(self.assemble(Some(name.clone()), sides));
+            landscapes.push(LandscapeManifests {
+                deployed_together: deployed.into_iter().collect(),
+                ..self.assemble(Some(name.clone()), sides)
+            });
         }
         Ok(landscapes)
     }

@@ -381,6 +381,8 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             // Objects in the values of a release would otherwise count twice.
             if has_objects || !is_release {
                 self.result.manifests.push(manifest);
+            } else if let Some(probe) = &mut self.loader.cache.probe {
+                probe.releases.push(manifest);
             }
         }
         self.result.units.insert(kinds);

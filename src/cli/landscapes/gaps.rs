@@ -10,6 +10,7 @@ use crate::cli::landscapes::content::{
     parse_documents, top_level_value,
 };
 use crate::cli::landscapes::helm::GardenerChart;
+use crate::cli::landscapes::hunks::CodeLines;
 use crate::cli::landscapes::inventory::{SourceInventory, values_files};
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::loader::{ManifestLoader, Revision, UNRENDERED};
@@ -98,8 +99,15 @@ impl ManifestLoader<'_> {
             if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
                 let problem = "is a template for Gardener objects that cpcap cannot render";
                 let help = "commit the rendered manifests so that they are checked";
-                self.add_gap(path, problem, help, self.is_changed(path));
+                self.add_gap(path, problem, help, self.has_changed_code(path));
             }
+        }
+        if let Some(base) = self.base_revision()
+            && revision.is_head
+            && search.mode != LoadMode::Plain
+        {
+            let scripts = self.find_inline_objects(base, search);
+            self.find_template_input_gaps(base.tree, &scripts, search);
         }
         for checkout in &tree.nested_checkouts {
             let files = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size);
@@ -133,6 +141,15 @@ impl ManifestLoader<'_> {
                     .base
                     .and_then(parse)
                     .is_none_or(|old| Some(old) != parse(self.head)))
+    }
+
+    /// Like `is_changed`, but ignores the comments and blank lines of a template.
+    fn has_changed_code(&self, path: &str) -> bool {
+        let read = |tree: &FileTree| CodeLines::new(&tree.read_lossy(path));
+        self.is_changed(path)
+            && self
+                .base
+                .is_none_or(|base| !read(base).significant().eq(read(self.head).significant()))
     }
 
     fn is_unrendered(&self, path: &str) -> bool {

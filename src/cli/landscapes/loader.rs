@@ -1,6 +1,7 @@
 //! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -12,10 +13,12 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
 use crate::base::deployment::ApplyMode;
+use crate::base::model::object::GROUP;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::cli::landscapes::content::contains_gardener_objects;
 use crate::cli::landscapes::error::{RenderError, SourceFailure};
 use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::probe_monitor::ProbeMonitor;
 use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer};
 use crate::cli::landscapes::rendered::{object_label, split_documents, with_default_namespace};
 use crate::cli::landscapes::secrets::may_hold_secrets;
@@ -27,12 +30,13 @@ use crate::cli::repository::{
 };
 use crate::cli::settings::relative_path;
 use crate::cli::{CliError, CliResult, inputs};
+use crate::ops::changed_files::Definitions;
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";
 pub(super) const SKIPPED: &str = "input/not-read";
 
 /// The manifests of one landscape. A file that did not change has the same ID in both revisions.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::cli) struct LandscapeManifests {
     /// `None` if no landscapes are configured.
     pub name: Option<String>,
@@ -41,11 +45,21 @@ pub(in crate::cli) struct LandscapeManifests {
     pub gaps: Vec<InputGap>,
     /// The apply mode that the sources imply.
     pub apply_mode: Option<ApplyMode>,
+    /// See [`Definitions::deployed_together`].
+    pub deployed_together: HashSet<FileId>,
 }
 
 impl LandscapeManifests {
     pub(crate) fn name(&self) -> Option<&str> {
         self.name.as_deref()
+    }
+
+    pub(crate) fn definitions(&self) -> Definitions {
+        Definitions {
+            old: self.old.clone(),
+            new: self.new.clone(),
+            deployed_together: self.deployed_together.clone(),
+        }
     }
 
     /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
@@ -106,12 +120,18 @@ pub(super) struct LoaderCache {
     /// Files by whether they belong to the newer revision, and by path.
     files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
     /// Inventories by revision and directory.
-    inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
     summaries: SummaryCache,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.
     pub rendered_paths: BTreeSet<String>,
+    /// The inputs of the jobs that lead to Gardener objects, and whether the newer revision uses each.
+    pub object_inputs: HashMap<String, bool>,
+    /// The plain manifests in which variables were substituted.
+    pub substituted_paths: HashSet<String>,
+    /// The changed scripts with inline objects.
+    pub inline_paths: HashSet<String>,
     /// The paths that Helm read as values.
     pub values_paths: HashSet<String>,
     /// The paths that were read in order to follow Flux.
@@ -127,12 +147,37 @@ pub(super) struct LoaderCache {
     pub is_repair: bool,
     /// Rendered and substituted texts by path.
     generated: HashMap<String, Vec<InputFile>>,
-    /// The output of each job, by revision and fingerprint.
-    outputs: HashMap<(bool, String), Rc<str>>,
+    pub outputs: HashMap<OutputKey, Rc<str>>,
+    /// Set while an edit is being probed.
+    pub probe: Option<ProbeMonitor>,
     /// The name of the landscape that is being loaded.
     pub landscape: String,
     gaps: Vec<InputGap>,
     gap_positions: HashMap<String, usize>,
+}
+
+impl LoaderCache {
+    /// Returns a cache with the parts that do not refer to [`Sources`].
+    pub(crate) fn for_probes(&self) -> Self {
+        Self {
+            inventories: self.inventories.clone(),
+            summaries: self.summaries.clone(),
+            outputs: self.outputs.clone(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {
+        self.files.retain(|(_, path), _| !is_outdated(path));
+    }
+}
+
+/// Identifies the output of a job in any revision.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct OutputKey {
+    fingerprint: String,
+    /// The inputs that differ from those of the base, each with a hash of its contents.
+    changed_inputs: Vec<(String, u64)>,
 }
 
 /// The tree of the head or of the base.
@@ -347,9 +392,23 @@ impl<'a> ManifestLoader<'a> {
 
     /// Records a remark about `path` that does not affect the verdict.
     pub(crate) fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
+        self.add_note_at(path, 1, code, message, help);
+    }
+
+    /// Like `add_note`, for a line. The file is not quoted, because it may hold secrets.
+    pub(crate) fn add_note_at(
+        &mut self,
+        path: &str,
+        line: usize,
+        code: &'static str,
+        message: String,
+        help: &str,
+    ) {
         let source = self.empty_source(self.display_name(path), path);
+        let source = source.with_text("\n".repeat(line - 1));
         self.cache.gaps.push(InputGap {
             file: self.sources.add(source),
+            line,
             code,
             message,
             help: help.to_owned(),
@@ -384,6 +443,8 @@ impl<'a> ManifestLoader<'a> {
         if input.fault.is_some() || !source.text().contains("${") {
             return input;
         }
+        let path = self.head.relative_path(Path::new(source.path()));
+        self.cache.substituted_paths.extend(path);
         let substituted = source.with_text(variables.substitute(source.text()));
         self.add_generated(match substituted.rendered_from() {
             Some(_) => substituted,
@@ -447,18 +508,26 @@ impl<'a> ManifestLoader<'a> {
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = paths.iter().any(|path| self.is_changed(path));
-        let key = (is_head || !is_changed, job.fingerprint());
+        let key = self.identify_output(tree, &job);
         let cached = self
             .cache
             .outputs
             .get(&key)
             .filter(|_| job.problem.is_none())
             .cloned();
+        if self
+            .cache
+            .probe
+            .as_mut()
+            .is_some_and(|probe| !probe.admit_job(cached.is_some()))
+        {
+            return Vec::new();
+        }
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
             Ok(output) => output,
             Err(error) => {
                 self.cache.failures.push(SourceFailure {
-                    fingerprint: key.1,
+                    fingerprint: key.fingerprint,
                     is_head,
                     is_changed: is_changed
                         || job
@@ -472,6 +541,17 @@ impl<'a> ManifestLoader<'a> {
             }
         };
         self.cache.outputs.insert(key, Rc::clone(&output));
+        if let Some(probe) = self.cache.probe.as_mut() {
+            if is_head {
+                probe.observe(&job.target, &output);
+            }
+        } else if self.base.is_some()
+            && (output.contains(GROUP) || self.inventory(revision, "").is_needed(&job.target))
+        {
+            for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
+                *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
+            }
+        }
         paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
         let files = self.read_origins(revision, &job, &paths);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
@@ -499,6 +579,21 @@ impl<'a> ManifestLoader<'a> {
             manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));
         }
         manifests
+    }
+
+    fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
+        let paths = job.inputs.iter().map(|input| &input.path);
+        let changed =
+            paths.filter(|path| self.base.is_some_and(|base| !base.is_unchanged(tree, path)));
+        let hash = |path: &String| {
+            let mut hasher = DefaultHasher::new();
+            tree.read(path).ok().hash(&mut hasher);
+            (path.clone(), hasher.finish())
+        };
+        OutputKey {
+            fingerprint: job.fingerprint(),
+            changed_inputs: changed.map(hash).collect(),
+        }
     }
 
     /// Reads the files that rendered values can be traced to, starting with the job's entry file.

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 
 use ignore::gitignore::Gitignore;
+use serde_json::Value;
 
 use crate::analysis::messages::join_truncated;
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
@@ -29,6 +30,8 @@ pub(in crate::cli) struct Proposal {
     pub landscapes: Option<String>,
     /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
     pub missing: Option<&'static str>,
+    /// Whether any Gardener object is visible, or may be once a renderer is installed.
+    pub has_objects: bool,
     /// Why sources were left out or could not be tried.
     pub remarks: Vec<String>,
 }
@@ -147,6 +150,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
     share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
     share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
     Proposal {
+        has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
         landscapes: (!landscapes.is_empty())
             .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
         missing,
@@ -438,6 +442,6 @@ fn quote_path(path: &str) -> String {
         {
             path.to_owned()
         }
-        _ => serde_json::Value::from(path).to_string(),
+        _ => Value::from(path).to_string(),
     }
 }

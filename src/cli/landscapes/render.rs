@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
-use crate::cli::Io;
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, ChartFiles, RenderInput, supported_kube_version};
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::secrets::{SecretWords, may_hold_secrets};
 use crate::cli::process::{ProcessError, ProcessLimits, capture_output};
 use crate::cli::repository::{FileTree, is_manifest_name, join_path, split_path};
+use crate::cli::{Io, disk};
 
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
@@ -266,11 +266,20 @@ impl RenderJob {
     }
 
     fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
-        let temporary = tempfile::Builder::new()
-            .prefix("cpcap-")
-            .tempdir()
-            .map_err(RenderError::Export)?;
-        let directory = temporary.path().join("source");
+        // The copies may hold secrets, so a termination signal has to wait until they are removed.
+        disk::with_signals_deferred(|| {
+            let temporary = disk::create_private_directory().map_err(RenderError::Export)?;
+            self.invoke_in(temporary.path(), tree, options)
+        })
+    }
+
+    fn invoke_in(
+        &self,
+        temporary: &Path,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
+        let directory = temporary.join("source");
         self.export(tree, &directory)?;
         let invoke = |program: &'static str, subcommand: &str| {
             let mut command = Command::new(program);
@@ -282,8 +291,8 @@ impl RenderJob {
                 .current_dir(&directory);
             command.envs(options.search_path.iter().map(|path| ("PATH", path)));
             command
-                .env("HELM_PLUGINS", temporary.path().join("plugins"))
-                .env("KUBECONFIG", temporary.path().join("kubeconfig"));
+                .env("HELM_PLUGINS", temporary.join("plugins"))
+                .env("KUBECONFIG", temporary.join("kubeconfig"));
             command.env(
                 "GIT_ALLOW_PROTOCOL",
                 if options.allow_remote {
@@ -357,6 +366,10 @@ impl RenderJob {
             };
             if !is_public {
                 words.add_file(&text);
+            } else if text.contains("kind: Secret") {
+                // The template of a Secret can spell out a value.
+                let lines = text.lines().filter(|line| !line.contains("{{"));
+                lines.for_each(|line| words.add_file(line));
             }
         }
         for assignment in self

@@ -22,7 +22,15 @@ impl ManifestLoader<'_> {
         let inventories = [self.head_revision(), base].map(|revision| self.inventory(revision, ""));
         let account = |path: &str| {
             let (decision, reason) = self.classify_file(path, &inventories, selected);
+            let feeds = |inventory: &Rc<SourceInventory>| {
+                inventory.object_files.contains(path) || self.is_object_input(path, inventory)
+            };
             ChangedFile {
+                feeds_objects: match decision {
+                    FileDecision::Unchecked => true,
+                    FileDecision::Checked => inventories.iter().any(feeds),
+                    FileDecision::Unrelated => false,
+                },
                 path: self.display_name(path),
                 decision,
                 reason,
@@ -46,6 +54,9 @@ impl ManifestLoader<'_> {
         let is_needed = head.is_needed(path) || base.is_needed(path);
         if let Some(problem) = cache.unchecked.get(path) {
             (FileDecision::Unchecked, problem.clone())
+        } else if cache.inline_paths.contains(path) {
+            let reason = "has an inline Gardener object, and was edited outside it";
+            (FileDecision::Unchecked, reason.to_owned())
         } else if split_path(path).1 == NAME
             || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
         {

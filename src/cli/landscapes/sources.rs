@@ -135,6 +135,7 @@ impl ManifestLoader<'_> {
         }
         LandscapeManifests {
             name,
+            deployed_together: new.iter().map(|input| input.file).collect(),
             old,
             new,
             gaps: Vec::new(),

@@ -8,7 +8,9 @@ use crate::analysis::messages::pluralize;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::cli::flags::InputArgs;
-use crate::cli::landscapes::content::{contains_gardener_objects, names_gardener_kind};
+use crate::cli::landscapes::content::{
+    contains_gardener_objects, names_gardener_kind, object_identities,
+};
 use crate::cli::landscapes::flux::LoadedSources;
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::loader::{
@@ -21,6 +23,8 @@ use crate::cli::reader::InputReader;
 use crate::cli::repository::{FileTree, Repository, is_hidden, is_within, join_path, split_path};
 use crate::cli::{CliError, CliResult, Io, settings};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
+
+const EMPTY_LANDSCAPE: &str = "input/empty-landscape";
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(in crate::cli) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -157,8 +161,12 @@ impl<'a> Workspace<'a> {
         Ok(loaded)
     }
 
-    /// Accounts for the changed files, after `landscapes` have been loaded.
-    pub(crate) fn review_change(&mut self, landscapes: &[LandscapeManifests]) -> ChangeReview {
+    /// Accounts for the changed files, after `landscapes` have been loaded, and adds notes to those.
+    pub(crate) fn review_change(&mut self, landscapes: &mut [LandscapeManifests]) -> ChangeReview {
+        self.loader
+            .note_unrendered_edits(landscapes, self.landscapes, &self.config_directory);
+        self.note_missing_objects(landscapes);
+        landscapes[0].gaps.append(&mut self.loader.take_gaps());
         let [old, new] = &self.config_files;
         let mut policy_changes = self
             .loader
@@ -183,7 +191,7 @@ impl<'a> Workspace<'a> {
             ),
         }));
         let mut seen = HashSet::new();
-        for landscape in landscapes {
+        for landscape in &*landscapes {
             let added = find_added_suppressions(landscape, self.loader.sources).into_iter();
             policy_changes.extend(added.filter(|change| seen.insert(change.clone())));
         }
@@ -193,6 +201,38 @@ impl<'a> Workspace<'a> {
                 .account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
             policy_changes,
         }
+    }
+
+    /// A repository in which nothing is visible passes, but must not look as if it had been checked.
+    fn note_missing_objects(&mut self, landscapes: &[LandscapeManifests]) {
+        let has_objects = |landscape: &LandscapeManifests| {
+            let mut manifests = landscape.new.iter().chain(&landscape.old);
+            manifests.any(|input| {
+                !object_identities(self.loader.sources.get(input.file).text()).is_empty()
+            }) || landscape
+                .gaps
+                .iter()
+                .any(|gap| gap.code == EMPTY_LANDSCAPE || gap.effect == GapEffect::Blocking)
+        };
+        if !landscapes.iter().any(has_objects) {
+            let message = "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository, so nothing was validated";
+            let help = format!(
+                "commit rendered manifests, or list their sources under `landscapes` in {NAME}"
+            );
+            self.loader
+                .add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);
+        }
+    }
+
+    /// Returns the directory of the base's configuration file.
+    pub(crate) fn base_config_directory(&self) -> &str {
+        let file = self.config_files[0].as_deref();
+        file.map_or("", |file| split_path(file).0)
+    }
+
+    /// Keeps files of either revision out of the landscapes.
+    pub(crate) fn ignore_paths(&mut self, paths: Vec<String>) {
+        self.loader.ignored.extend(paths);
     }
 
     /// Loads one configured landscape.
@@ -254,7 +294,7 @@ impl<'a> Workspace<'a> {
             );
             loader.add_note(
                 self.config_files[1].as_deref().unwrap_or(NAME),
-                "input/empty-landscape",
+                EMPTY_LANDSCAPE,
                 message,
                 "",
             );
@@ -402,8 +442,7 @@ impl<'a> Workspace<'a> {
 
     /// Returns the values files that the landscapes of the base pass to Helm.
     fn list_base_values_files(&self) -> HashSet<String> {
-        let config_file = self.config_files[0].as_deref();
-        let directory = config_file.map_or("", |file| split_path(file).0);
+        let directory = self.base_config_directory();
         let landscapes = self.base_landscapes().iter();
         landscapes
             .flat_map(|landscape| &landscape.sources)

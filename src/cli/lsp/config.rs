@@ -9,6 +9,7 @@ use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
 use crate::cli::lsp::features::{self, PositionEncoding};
+use crate::cli::repository::Confinement;
 use crate::cli::settings::validate_config;
 
 /// Whether a file is a configuration file.
@@ -79,7 +80,10 @@ fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<ConfigProblem> {
     }
     for path in &config.with {
         let is_pattern = path.value.contains(['*', '?', '[', '{']);
-        if !is_pattern && !dir.join(&path.value).exists() {
+        if let Err(error) = Confinement::new(dir).require_inside(&dir.join(&path.value)) {
+            let message = format!("cannot read {}: {error}", path.value);
+            problems.push(problem("with", path.span, message));
+        } else if !is_pattern && !dir.join(&path.value).exists() {
             let message = format!("cannot read {}: no such file or directory", path.value);
             problems.push(problem("with", path.span, message));
         }

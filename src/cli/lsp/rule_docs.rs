@@ -22,7 +22,7 @@ impl RuleDocFiles {
         }
         let page = features::page(rule)?;
         if self.dir.is_none() {
-            self.dir = tempfile::TempDir::with_prefix("cpcap-").ok();
+            self.dir = disk::create_private_directory().ok();
         }
         let path = self
             .dir

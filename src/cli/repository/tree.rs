@@ -223,14 +223,18 @@ impl FileTree {
 
     /// Reads a file as it would be checked out.
     pub(crate) fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+        self.read_up_to(path, self.max_file_size)
+    }
+
+    /// Like [`Self::read`], with another size limit.
+    pub(crate) fn read_up_to(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {
         let entry = self
             .entries
             .get(path)
             .ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
-        let limit = self.max_file_size;
         let bytes = match &entry.storage {
             FileStorage::Unavailable(reason) => return Err(reason.clone()),
-            FileStorage::Disk => self.read_from_disk(self.real_path(path))?,
+            FileStorage::Disk => self.read_from_disk(self.real_path(path), limit)?,
             FileStorage::Memory(bytes) => bytes.to_vec(),
             FileStorage::Git(blobs) => {
                 let id = entry.id.as_deref().unwrap_or_default();
@@ -271,13 +275,15 @@ impl FileTree {
     pub(crate) fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
         let absolute = self.root.join(path);
         Confinement::at(&self.root).check(&absolute).ok()?;
-        absolute.is_file().then(|| self.read_from_disk(path).ok())?
+        absolute
+            .is_file()
+            .then(|| self.read_from_disk(path, self.max_file_size).ok())?
     }
 
-    fn read_from_disk(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+    fn read_from_disk(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {
         let mut file = File::open(self.root.join(path))?;
-        if file.metadata()?.len() > self.max_file_size {
-            return Err(SkipReason::TooLarge(self.max_file_size));
+        if file.metadata()?.len() > limit {
+            return Err(SkipReason::TooLarge(limit));
         }
         let mut bytes = Vec::new();
         file.read_to_end(&mut bytes)?;

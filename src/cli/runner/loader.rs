@@ -18,7 +18,7 @@ use crate::cli::repository::FileTree;
 use crate::cli::{CliError, CliResult, Io, memory, settings};
 
 /// The manifests of two revisions, as `check` and `diff` find them.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::cli) struct RevisionManifests {
     pub sources: Sources,
     pub landscapes: Vec<LandscapeManifests>,
@@ -42,7 +42,12 @@ pub(in crate::cli) struct Loader<'a> {
 impl<'a> Loader<'a> {
     /// Reads the configuration file.
     pub(crate) fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
-        let mut reader = InputReader::new(request.options, io)?;
+        let mut reader = InputReader::new(request.options, request.with, io)?;
+        if let Some(config) = reader.config()
+            && request.rules.is_some_and(|rules| rules.baseline.is_none())
+        {
+            config.confine_baseline(&io.cwd)?;
+        }
         let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
         let exports = reader.exports_mut();
         exports.take_exports(&mut with, 0, &io.cwd);

@@ -1,6 +1,7 @@
 //! Loads the nearest configuration file and combines it with the flags, which take precedence.
 
 pub(super) mod args;
+mod paths;
 pub(super) mod server;
 
 use std::collections::BTreeSet;

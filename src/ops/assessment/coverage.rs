@@ -1,5 +1,7 @@
 //! What an assessment saw of a change. Only complete coverage permits a green verdict.
 
+mod duplicates;
+
 use super::{AssessedItem, Category, ItemContent};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Subject};

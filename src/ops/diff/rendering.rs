@@ -6,7 +6,7 @@ use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{GapEffect, Place, Sources, Span};
+use crate::base::source::{GapEffect, Place, Sources};
 use crate::ops::diff::{Diff, ObjectDetails};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
@@ -54,7 +54,7 @@ impl Diff<'_> {
         for gap in &sources.gaps {
             let place = Place {
                 file: gap.file,
-                span: Span::at(0),
+                span: sources.get(gap.file).line_span(gap.line - 1),
             };
             let finding = Finding {
                 help: Some(gap.help.clone()).filter(|help| !help.is_empty()),

@@ -65,7 +65,7 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
   1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
-  2  The usage is invalid, a git or render command failed, or there is nothing to check
+  2  The usage is invalid, or a git or render command failed
 
 Examples:
   cpcap check

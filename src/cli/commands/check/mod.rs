@@ -1,27 +1,30 @@
 //! `cpcap check`: the pre-merge check of a branch.
 
 pub(in crate::cli) mod args;
+mod exports;
 mod output;
 
-use std::path::Path;
+use std::io;
 
 use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, NAME};
-use crate::base::source::GapEffect;
+use crate::base::model::time::Time;
+use crate::base::source::Sources;
 use crate::cli::destination::resolve_destinations;
-use crate::cli::landscapes::Workspace;
-use crate::cli::paths::normalize_path;
+use crate::cli::landscapes::{LandscapeManifests, Workspace};
 use crate::cli::reader::InputReader;
-use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
+use crate::cli::repository::{FileTree, Repository, find_base};
 use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests};
 use crate::cli::settings::server::{configure_server, selected_release};
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, memory, settings};
 use crate::ops::assessment::LandscapePolicy;
+use crate::ops::changed_files::PolicyChange;
 use crate::ops::check::policy::describe_config_changes;
 use crate::ops::check::{CheckRequest, check_change};
 use crate::output::views::check::CheckReport;
 
 use args::{CheckArgs, CheckFormat};
+use exports::{ExportChange, ExportComparison};
 
 pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
@@ -32,10 +35,9 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &[]).with_rules(&args.settings)
     };
-    let loader = Loader::new(&request, io)?;
-    let (reader, cwd) = (&loader.reader, io.cwd.clone());
+    let mut loader = Loader::new(&request, io)?;
+    let (reader, cwd) = (&loader.reader.clone(), io.cwd.clone());
     let repository = Repository::discover(&cwd)?;
-    reject_external_paths(reader, &repository.root)?;
     let revision = find_base(&repository, args.base.as_deref(), io)?;
     let base = revision.commit;
     let old = FileTree::from_commit(&repository, &base, args.input.max_file_size)?;
@@ -49,86 +51,184 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     };
     let trees = (Some(&old), &new);
     let mut workspace = Workspace::new(trees, &cwd, reader, &mut revisions.sources, io);
+    let plan = reader.exports();
+    let deleted = ExportComparison::new(&old, &new, plan, &workspace, &cwd).list_deleted();
+    workspace.ignore_paths(deleted);
     revisions.context = workspace.take_context(&mut revisions.context_paths, &cwd)?;
     let outputs = destinations.iter().flat_map(|output| &output.file);
     workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
     workspace.note_newer_commits(revision.newer_commits);
     revisions.landscapes = workspace.load_rendered(&[String::new()])?;
-    let review = workspace.review_change(&revisions.landscapes);
+    let mut review = workspace.review_change(&mut revisions.landscapes);
+    // Loading has paired the renamed landscapes, whose exports are compared too.
+    let ExportChange {
+        policy_changes: export_changes,
+        base_requests,
+    } = ExportComparison::new(&old, &new, plan, &workspace, &cwd).compare();
     let base_config = workspace.base_config.take();
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
-    let mut landscapes = loader.load_revisions(revisions, io)?;
-    if let Some(failure) = landscapes[0].failures.first() {
-        return Err(CliError::input(failure.to_string()));
-    }
-    let now = landscapes[0].settings.now;
 
-    let has_json = destinations
-        .iter()
-        .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html));
-    let mut report = CheckReport::new(&base.label, args.expand, has_json);
-    let policy = reader.config().map(|config| &config.file.policy);
-    let deny = settings::failing_severity(&args.settings, reader.config());
+    let config_name = reader.config().map_or(NAME, |config| config.name());
+    let mut add_policy_change = |file: &str, description: String| {
+        let file = file.to_owned();
+        review
+            .policy_changes
+            .push(PolicyChange { file, description });
+    };
+    if let Some((_, old_text)) = &base_config {
+        let new_text = reader.config().map_or("", |config| config.text());
+        for change in describe_config_changes(old_text, new_text) {
+            add_policy_change(config_name, change);
+        }
+    }
+    if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
+        && new
+            .locate(&path, &cwd)
+            .is_some_and(|path| !old.is_unchanged(&new, &path))
+    {
+        let message = "the baseline of accepted findings changed".to_owned();
+        add_policy_change(&path.to_string_lossy(), message);
+    }
+    let export_name = export_changes
+        .first()
+        .map_or(config_name, |change| &change.file)
+        .to_owned();
+    for change in export_changes {
+        add_policy_change(&change.file, change.description);
+    }
+
     let base_settings = base_config.as_ref().filter(|(_, text)| !text.is_empty());
-    // One of several landscapes may be empty, and a source that does not render may have objects.
-    let mut has_input = args.input.landscapes.landscape.is_some() && reader.landscapes().len() > 1;
-    for loaded in &mut landscapes {
-        let base_settings = base_settings.map(|(config, _)| config);
-        let base_gates = configure_base(args, reader, base_settings, loaded);
-        let sources = &loaded.sources;
-        let request = CheckRequest {
-            sources,
-            old: &loaded.old,
-            new: &loaded.primary,
-            context: &loaded.context,
-            base_gates,
-            settings: &loaded.settings,
-            deny,
-        };
-        let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
-        check_change(request, |comparison, lint| {
-            let diff = &comparison.diff;
-            has_input |= lint.objects > 0
-                || diff.has_objects
-                || !diff.unreadable.is_empty()
-                || sources.gaps.iter().any(|gap| gap.effect != GapEffect::Note);
-            report.add_landscape(&lint.assess(comparison, sources, policy), sources)
-        })?;
+    let check = LandscapeCheck {
+        args,
+        base_label: &base.label,
+        base_settings: base_settings.map(|(config, _)| config),
+        has_json: destinations
+            .iter()
+            .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html)),
+    };
+    let repetition = base_requests.map(|requests| (requests, revisions.clone()));
+    let mut result = check.run(&loader, revisions, io)?;
+    // An edited export must not be the reason why the objects of the same change pass.
+    if let Some((mut requests, revisions)) = repetition
+        && result.report.summary.exit_code() == 0
+        && revisions
+            .landscapes
+            .iter()
+            .any(|landscape| landscape.old != landscape.new)
+    {
+        requests.retain(|request| {
+            let mut names = reader.landscapes().iter().map(|landscape| &landscape.name);
+            request
+                .landscape
+                .as_ref()
+                .is_none_or(|name| names.any(|other| other == name))
+        });
+        loader.reader.exports_mut().requests = requests;
+        if let Some(failed) = check.find_failure(&loader, revisions, io) {
+            result = failed;
+            let message = format!(
+                "the change fails with the exports of {}, which this report uses; update them in a \
+                 separate change first",
+                base.label
+            );
+            add_policy_change(&export_name, message);
+        }
     }
-    if !has_input {
-        return Err(nothing_to_check(
-            landscapes[0].landscape().filter(|_| landscapes.len() == 1),
-        ));
-    }
-    let mut sources = landscapes.swap_remove(0).sources;
+
+    let CheckResult {
+        mut report,
+        mut sources,
+        now,
+    } = result;
     report.files = review.files;
     for change in review.policy_changes {
         report.add_policy_change(&change.file, change.description, &mut sources);
     }
-    if let Some((_, old_text)) = &base_config {
-        let (name, new_text) = reader
-            .config()
-            .map_or((NAME, ""), |config| (config.name(), config.text()));
-        for change in describe_config_changes(old_text, new_text) {
-            report.add_policy_change(name, change, &mut sources);
-        }
-    }
-    let in_tree = |path: &Path| new.locate(path, &cwd);
-    if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
-        && in_tree(&path).is_some_and(|path| !old.is_unchanged(&new, &path))
-    {
-        let message = "the baseline of accepted findings changed".to_owned();
-        report.add_policy_change(&path.to_string_lossy(), message, &mut sources);
-    }
-    for path in reader.exports().paths() {
-        if in_tree(path).is_some_and(|path| old.contains(&path) && !old.is_unchanged(&new, &path)) {
-            let name = settings::relative_path(&cwd, path);
-            let message = "the committed export of the live objects changed".to_owned();
-            report.add_policy_change(&name.to_string_lossy(), message, &mut sources);
-        }
-    }
     output::write_report(args, &destinations, (&report, &sources), now, io)?;
     Ok(Exit::from_findings(report.summary.exit_code() != 0))
+}
+
+/// Checks the loaded landscapes against one set of exports.
+struct LandscapeCheck<'a> {
+    args: &'a CheckArgs,
+    base_label: &'a str,
+    base_settings: Option<&'a Configuration>,
+    has_json: bool,
+}
+
+struct CheckResult {
+    report: CheckReport,
+    sources: Sources,
+    now: Time,
+}
+
+impl LandscapeCheck<'_> {
+    fn run(
+        &self,
+        loader: &Loader<'_>,
+        revisions: RevisionManifests,
+        io: &mut Io<'_>,
+    ) -> CliResult<CheckResult> {
+        let (args, reader) = (self.args, &loader.reader);
+        let manifests = revisions.landscapes.iter();
+        let definitions: Vec<_> = manifests.map(LandscapeManifests::definitions).collect();
+        let mut landscapes = loader.load_revisions(revisions, io)?;
+        if let Some(failure) = landscapes[0].failures.first() {
+            return Err(CliError::input(failure.to_string()));
+        }
+        let now = landscapes[0].settings.now;
+        let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
+        let policy = reader.config().map(|config| &config.file.policy);
+        let deny = settings::failing_severity(&args.settings, reader.config());
+        for (loaded, definitions) in landscapes.iter_mut().zip(&definitions) {
+            let base_gates = configure_base(args, reader, self.base_settings, loaded);
+            let sources = &loaded.sources;
+            let request = CheckRequest {
+                sources,
+                old: &loaded.old,
+                new: &loaded.primary,
+                context: &loaded.context,
+                base_gates,
+                settings: &loaded.settings,
+                deny,
+            };
+            let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
+            check_change(request, |comparison, lint| {
+                let mut assessment = lint.assess(comparison, sources, policy);
+                assessment.add_duplicates(definitions, sources);
+                report.add_landscape(&assessment, sources)
+            })?;
+        }
+        let sources = landscapes.swap_remove(0).sources;
+        Ok(CheckResult {
+            report,
+            sources,
+            now,
+        })
+    }
+
+    /// Runs without warnings, and returns a result that fails. The change may repair an export that
+    /// is unusable in the base, so that is no failure.
+    fn find_failure(
+        &self,
+        loader: &Loader<'_>,
+        revisions: RevisionManifests,
+        io: &Io<'_>,
+    ) -> Option<CheckResult> {
+        let mut silent = Io {
+            stdin: &mut io::empty(),
+            stdout: &mut io::sink(),
+            stderr: &mut io::sink(),
+            env: io.env,
+            cwd: io.cwd.clone(),
+            now: io.now,
+            stdout_terminal: false,
+            stderr_terminal: false,
+            width: None,
+        };
+        let result = self.run(loader, revisions, &mut silent).ok()?;
+        (result.report.summary.exit_code() != 0).then_some(result)
+    }
 }
 
 /// Returns the feature gates of the base revision, and records its release if that differs.
@@ -149,42 +249,4 @@ fn configure_base(
     let deployment = loaded.sources.deployment_mut();
     deployment.previous_release = (release != deployment.release).then_some(release);
     base.map_or(loaded.settings.gates, |(gates, _)| gates)
-}
-
-fn nothing_to_check(landscape: Option<&str>) -> CliError {
-    let scope = landscape.map_or_else(
-        || "the repository".to_owned(),
-        |name| format!("landscape `{name}`"),
-    );
-    CliError::input(format!(
-        "nothing to check: {scope} has no CloudProfile, NamespacedCloudProfile or Shoot"
-    ))
-}
-
-/// A pull request controls the configuration file, so it must not pull outside files into a report.
-fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()> {
-    let Some(config) = reader
-        .config()
-        .filter(|config| normalize_path(&config.dir).starts_with(root))
-    else {
-        return Ok(());
-    };
-    let file = &config.file;
-    for path in file
-        .with
-        .iter()
-        .chain(&file.baseline)
-        .chain(config.stored_paths())
-    {
-        Confinement::at(root)
-            .require_inside(&config.dir.join(&path.value))
-            .map_err(|error| {
-                CliError::Config(format!(
-                    "{}: cannot read `{}`: {error}",
-                    config.name(),
-                    path.value
-                ))
-            })?;
-    }
-    Ok(())
 }

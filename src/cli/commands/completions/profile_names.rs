@@ -218,7 +218,8 @@ fn with_reader(
         stderr_terminal: false,
         width: None,
     };
-    InputReader::new(&options, &mut io).map_or_else(|_| Vec::new(), |reader| read(&reader, &mut io))
+    InputReader::new(&options, &[], &mut io)
+        .map_or_else(|_| Vec::new(), |reader| read(&reader, &mut io))
 }
 
 /// Reads the profiles and returns the distinct names in `list`.

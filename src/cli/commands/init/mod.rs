@@ -52,6 +52,13 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         if !settings.is_empty() {
             write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
         }
+        if !proposal.has_objects {
+            io.complain(
+                "warning: cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot here, so `cpcap \
+                 check` has nothing to validate; commit rendered manifests, or list their sources \
+                 under `landscapes`",
+            );
+        }
         for remark in proposal.remarks.iter().take(MAX_REMARKS) {
             io.complain(&format!("note: {remark}"));
         }

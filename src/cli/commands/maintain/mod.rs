@@ -95,7 +95,7 @@ fn select_subject(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult<CommandSubj
     if !args.has_only_profiles() {
         return Ok(CommandSubject::Shoots);
     }
-    let reader = InputReader::new(&args.input, io)?;
+    let reader = InputReader::new(&args.input, &args.context.with, io)?;
     let has_export = reader.exports().paths().iter().any(|path| path.exists());
     Ok(match has_export {
         true => CommandSubject::Shoots,

@@ -28,6 +28,10 @@ const LIVE_FILE_NAME: &str = "<live>";
 enum ExportInput {
     Cluster,
     Stdin,
+    Committed {
+        name: String,
+        bytes: Rc<[u8]>,
+    },
     File {
         /// See [`inputs::absolute_name`].
         absolute_name: String,
@@ -195,6 +199,9 @@ impl<'r> ExportSource<'r> {
                     ..ExportLabel::new(LIVE_FILE_NAME, LIVE_FILE_NAME)
                 }));
             }
+            ExportInput::Committed { name, bytes } => {
+                (ExportLabel::new(name, name), reader.read(&mut &**bytes))
+            }
             ExportInput::Stdin => {
                 let name = &options.stdin_filename;
                 (ExportLabel::new(name, name), reader.read(io.stdin))
@@ -248,6 +255,10 @@ fn list_inputs(requests: &[&ExportRequest], cwd: &Path) -> CliResult<Vec<ExportI
         match &request.origin {
             ExportOrigin::Cluster => found.push(ExportInput::Cluster),
             ExportOrigin::Stdin => found.push(ExportInput::Stdin),
+            ExportOrigin::Committed { name, bytes } => found.push(ExportInput::Committed {
+                name: name.clone(),
+                bytes: Rc::clone(bytes),
+            }),
             ExportOrigin::Path(argument) => {
                 let files = inputs::find_files(argument, cwd)
                     .map_err(|failure| CliError::input(failure.to_string()))?;

@@ -129,3 +129,81 @@ fn a_syntax_error_does_not_quote_the_secrets_around_it() {
         );
     }
 }
+
+#[test]
+fn settings_stay_in_the_repository_unless_a_flag_replaces_them() {
+    let outside = Dir::with(&[("file.yaml", &shoot("outside-text"))]);
+    let name = outside.path().file_name().unwrap().to_str().unwrap();
+    let dir = repository(&[("empty.yaml", "apiVersion: v1\nkind: List\nitems: []\n")]);
+    let (lint, uses) = (&["lint", "garden"][..], &["uses", "garden"][..]);
+    let (check, baseline) = (&["check", "--base", "main"][..], ["--baseline", "own.json"]);
+    dir.run(&[lint, &baseline, &["--write-baseline"]].concat());
+    for (setting, commands, flag) in [
+        (
+            "with: [../NAME]",
+            &[lint, uses, check][..],
+            ["--with", "empty.yaml"],
+        ),
+        (
+            "with: ['.*/NAME/*.yaml']",
+            &[lint],
+            ["--with", "empty.yaml"],
+        ),
+        (
+            "stored: ../NAME/file.yaml",
+            &[lint, uses, check],
+            ["--stored", "empty.yaml"],
+        ),
+        ("baseline: ../NAME/file.yaml", &[lint, check], baseline),
+    ] {
+        dir.write(".cpcap.yaml", setting.replace("NAME", name));
+        for command in commands {
+            let ran = dir.run(command);
+            assert_eq!(ran.exit.code(), 2, "{setting}: {command:?}");
+            assert!(
+                ran.stderr.contains("it is outside the repository"),
+                "{}",
+                ran.stderr
+            );
+            let ran = dir.run(&[command, &flag[..]].concat());
+            assert_ne!(ran.exit.code(), 2, "{setting}: {}", ran.stderr);
+            assert!(!ran.stdout.contains("outside-text"), "{}", ran.stdout);
+        }
+    }
+    // A configuration file outside any repository is the user's own.
+    outside.write("config.yaml", "with: [file.yaml]");
+    let config = outside.path().join("config.yaml");
+    let ran = dir.run(&["lint", "garden", "--config", config.to_str().unwrap()]);
+    assert_ne!(ran.exit.code(), 2, "{}", ran.stderr);
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn yaml_errors_do_not_quote_a_part_of_a_secret() {
+    let config =
+        "landscapes: [{name: live, sources: [{helm: {chart: chart, values: [live.yaml]}}]}]";
+    let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: {{ .Values.password }}\n";
+    let dir = chart_repository(&[
+        (".cpcap.yaml", config),
+        ("chart/templates/secret.yaml", secret),
+    ]);
+    for value in [
+        "'*marmalade'",
+        "*marmalade",
+        "'*marmalade@home'",
+        "'*marmalade?'",
+        "'!!int marmalade'",
+        "'!!float marmalade-and-toast'",
+        "'&marmalade [*marmalade]'",
+        "'{{marmalade}}'",
+        "'{[marmalade]: a}'",
+    ] {
+        dir.write("live.yaml", format!("password: {value}\n"));
+        let ran = dir.run(&["lint"]);
+        let output = ran.stdout + &ran.stderr;
+        assert!(
+            ran.exit.code() == 2 && !output.contains("marm"),
+            "{value}: {output}"
+        );
+    }
+}

@@ -2,11 +2,14 @@
 
 #[cfg(unix)]
 mod confinement;
+mod edits;
 mod flux;
 mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;
+mod mutation;
+mod other_tools;
 mod quarter;
 #[cfg(unix)]
 mod renderers;

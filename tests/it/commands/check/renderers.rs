@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::os::unix::fs::{PermissionsExt, symlink};
+use std::os::unix::process::ExitStatusExt as _;
 
 use crate::common::Dir;
 
@@ -156,4 +157,30 @@ fn files_outside_the_repository_are_never_passed_to_a_renderer() {
         the symbolic link is broken or leaves the repository; link to \
          a file in the repository"
     );
+}
+
+#[test]
+fn copies_are_private_and_do_not_survive_a_signal() {
+    let dir = overlay("resources: []");
+    let modes = load_error(&dir, ("kustomize", "/bin/ls -ld .. >&2; exit 1"), &[]);
+    assert!(modes.contains("drwx------"), "{modes}");
+    // The mock signals the cpcap that started it.
+    let (bin, temporary) = (Dir::new(), Dir::new());
+    bin.write(
+        "script",
+        "#!/bin/sh\nkill -TERM $PPID\nexec /bin/sleep 60\n",
+    );
+    let installed = std::process::Command::new("install")
+        .args(["script", "kustomize"])
+        .current_dir(bin.path())
+        .status();
+    assert!(installed.unwrap().success());
+    let status = std::process::Command::new(env!("CARGO_BIN_EXE_cpcap"))
+        .arg("lint")
+        .current_dir(dir.path())
+        .env("PATH", bin.path())
+        .env("TMPDIR", temporary.path())
+        .status();
+    assert_eq!(status.unwrap().signal(), Some(15));
+    assert_eq!(fs::read_dir(temporary.path()).unwrap().count(), 0);
 }

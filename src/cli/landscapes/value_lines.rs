@@ -1,0 +1,101 @@
+//! The lines of a values file, patch or ConfigMap that set a value.
+
+use std::collections::HashSet;
+
+use serde_json::Value;
+
+use crate::cli::landscapes::content::parse_documents;
+
+/// A line of the form `key: value`, `- value` or `KEY=value`.
+pub(super) struct ValueLine<'l> {
+    /// Empty for an item of a list.
+    pub key: &'l str,
+    value: &'l str,
+    /// Everything before the value.
+    prefix: &'l str,
+}
+
+impl<'l> ValueLine<'l> {
+    pub(crate) fn parse(line: &'l str) -> Option<Self> {
+        let entry = line.trim_start().trim_start_matches("- ").trim_start();
+        let is_name = |key: &str| key.chars().all(|c| c.is_alphanumeric() || c == '_');
+        let assignment = entry.split_once('=').filter(|(key, _)| is_name(key));
+        let (key, value) = match assignment.or_else(|| entry.split_once(": ")) {
+            Some(pair) if !entry.starts_with(['{', '[']) => pair,
+            _ if line.trim_start().starts_with("- ") && !entry.ends_with(':') => ("", entry),
+            _ => return None,
+        };
+        let (key, value) = (key.trim_matches(['"', '\'']), value.trim_start());
+        let is_value = !value.is_empty() && !value.starts_with(['|', '>', '&']);
+        (is_value && !matches!(key, "apiVersion" | "kind")).then(|| Self {
+            key,
+            value,
+            prefix: &line[..line.len() - value.len()],
+        })
+    }
+
+    /// Returns the line with another value of the same type.
+    pub(crate) fn with_other_value(&self) -> String {
+        let text = self.value.trim_matches(['"', '\'']);
+        let other = match text {
+            "true" => "false".to_owned(),
+            "false" => "true".to_owned(),
+            "[]" => "[other]".to_owned(),
+            "{}" => "{other: other}".to_owned(),
+            _ if self.value.starts_with(['[', '{']) => "null".to_owned(),
+            _ => format!("1{text}"),
+        };
+        let value = self.value.replacen(text, &other, 1);
+        format!("{}{value}\n", self.prefix)
+    }
+}
+
+/// The scalars of some objects, each with its key.
+#[derive(Default)]
+pub(super) struct Scalars {
+    entries: HashSet<(String, String)>,
+    values: HashSet<String>,
+}
+
+impl Scalars {
+    pub(crate) fn add(&mut self, key: &str, value: &Value) {
+        for (key, value) in list_scalars(key, value) {
+            self.values.insert(value.clone());
+            self.entries.insert((key.to_owned(), value));
+        }
+    }
+
+    /// Returns whether these objects have each value of a line under the same key, or have it
+    /// anywhere while their `previous` revision does not.
+    pub(crate) fn confirm(&self, line: &ValueLine<'_>, previous: &Self) -> bool {
+        let parsed = parse_documents(line.value.trim_end_matches(','));
+        let scalars = parsed
+            .iter()
+            .flat_map(|value| list_scalars(line.key, value));
+        let mut scalars = scalars.peekable();
+        scalars.peek().is_some()
+            && scalars.all(|(key, value)| {
+                self.values.contains(&value)
+                    && (key.is_empty()
+                        || !previous.values.contains(&value)
+                        || self.entries.contains(&(key.to_owned(), value)))
+            })
+    }
+}
+
+fn list_scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
+    match value {
+        Value::Array(items) => items
+            .iter()
+            .flat_map(|item| list_scalars(key, item))
+            .collect(),
+        Value::Object(entries) => {
+            let entries = entries.iter();
+            entries
+                .flat_map(|(key, item)| list_scalars(key, item))
+                .collect()
+        }
+        Value::String(text) => vec![(key, text.clone())],
+        scalar => vec![(key, scalar.to_string())],
+    }
+}

@@ -1,0 +1,3 @@
+name: web
+version: 1.33.4
+maximun: 5

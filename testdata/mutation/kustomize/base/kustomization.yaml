@@ -1,0 +1,3 @@
+resources:
+- profile.yaml
+- web.yaml
