@@ -1,6 +1,7 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
+use std::fs;
 use std::path::Path;
 
 use ignore::gitignore::Gitignore;
@@ -11,13 +12,15 @@ use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::cli::Io;
-use crate::cli::landscapes::content::{ObjectIdentity, object_identities};
+use crate::cli::landscapes::content::{
+    ObjectIdentity, object_identities, parse_documents, string_at,
+};
 use crate::cli::landscapes::discovery::{find_flux_roots, landscape_name};
 use crate::cli::landscapes::helm::GardenerChart;
 use crate::cli::landscapes::inventory::{SourceInventory, values_files};
 use crate::cli::landscapes::loader::{LoaderCache, ManifestLoader};
 use crate::cli::landscapes::render::RenderOptions;
-use crate::cli::repository::{FileTree, is_within, split_path};
+use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
@@ -32,6 +35,8 @@ pub(in crate::cli) struct Proposal {
     pub missing: Option<&'static str>,
     /// Whether any Gardener object is visible, or may be once a renderer is installed.
     pub has_objects: bool,
+    /// Whether a manifest or an export has a Shoot with `purpose: production`.
+    pub has_production_shoots: bool,
     /// Why sources were left out or could not be tried.
     pub remarks: Vec<String>,
 }
@@ -149,13 +154,31 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
     remarks.extend(tried_values.into_values().flatten());
     share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
     share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
+    let mut texts = loader.sources.iter().map(|(_, source)| source.text());
     Proposal {
         has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
+        has_production_shoots: texts.any(has_production_shoot) || has_production_export(&tree),
         landscapes: (!landscapes.is_empty())
             .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
         missing,
         remarks,
     }
+}
+
+fn has_production_shoot(text: &str) -> bool {
+    let is_production = |object: &Value| {
+        object["kind"] == "Shoot" && string_at(object, "/spec/purpose") == "production"
+    };
+    text.contains("production") && parse_documents(text).iter().any(is_production)
+}
+
+/// Looks into the files at the top, where an export that git ignores usually is.
+fn has_production_export(tree: &FileTree) -> bool {
+    let entries = fs::read_dir(&tree.root).into_iter().flatten().flatten();
+    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
+    let ignored = names.filter(|name| is_manifest_name(name) && !tree.contains(name));
+    let mut files = ignored.filter_map(|name| tree.read_ignored(&name));
+    files.any(|bytes| has_production_shoot(&String::from_utf8_lossy(&bytes)))
 }
 
 impl Proposer<'_> {

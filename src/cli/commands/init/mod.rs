@@ -33,6 +33,13 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
              check:\n  allow-missing: [{missing}]\n"
         );
     }
+    if proposal.has_production_shoots {
+        if proposal.missing.is_none() {
+            settings += "check:\n";
+        }
+        settings += "  # Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots.\n  \
+                     protect: {purposes: [production]}\n";
+    }
     let mut text = TEMPLATE.to_owned();
     if !settings.is_empty() {
         text += &format!("\n# Proposed from the contents of this directory.\n{settings}");
