@@ -135,6 +135,21 @@ impl LintComparison {
                 && finding.subject.kind() == ObjectKind::Shoot.as_str()
                 && covered.contains(&(finding.place.file, finding.subject.qualified()))
         };
+        // The Shoot of an added manifest may be stored already, and `diff` has validated either case.
+        let added = diff.objects.iter().filter(|object| {
+            object.state == ChangeState::Added
+                && object.item.object.kind == ObjectKind::Shoot
+                && !sources.deployment().stored_files.is_empty()
+        });
+        let added: HashSet<_> = added
+            .map(|object| (object.item.file, object.item.object.qualified()))
+            .collect();
+        self.errors.retain(|error| {
+            error.origin != Origin::Admission
+                || error.error_type.is_none()
+                || error.subject.kind() != ObjectKind::Shoot.as_str()
+                || !added.contains(&(error.place.file, error.subject.qualified()))
+        });
         let reported = [&diff.refused, &diff.unreadable, &diff.unchecked, &existing]
             .into_iter()
             .flatten();

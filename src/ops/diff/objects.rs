@@ -229,7 +229,13 @@ impl<'a> ComparedRevisions<'a> {
         let mut jobs = Vec::new();
         let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
         let as_user = |shoot: &'a DecodedObject<'a>| {
-            let user = referencing_shoot(shoot, pairs_by_id.get(&shoot.object_id()))?;
+            // A first manifest does not make a stored Shoot new. Behind a create-only one, the stored
+            // Shoot is a user of its own.
+            let is_stored = self.stored_shoots.contains_key(&shoot.object_id())
+                && !shoot.is_create_only(self.sources);
+            let pair = pairs_by_id.get(&shoot.object_id());
+            let user =
+                referencing_shoot(shoot, pair.filter(|pair| pair.old.is_some() || !is_stored))?;
             Some(match self.stored_shoots.get(&shoot.object_id()) {
                 Some(&[old, new]) => ReferencingShoot { old, new, ..user },
                 None => user,
