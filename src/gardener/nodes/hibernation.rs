@@ -1,5 +1,7 @@
 //! Whether an update hibernates a Shoot, now or by schedule, and what wakes it.
 
+use std::collections::HashSet;
+
 use super::range::NodeRange;
 use super::state::ShootState;
 use crate::base::model::cron::{CronExpression, Recurrence};
@@ -59,7 +61,7 @@ struct ScheduledEvent<'a> {
     location: &'a str,
 }
 
-impl ScheduledEvent<'_> {
+impl<'a> ScheduledEvent<'a> {
     fn expression(&self) -> Option<CronExpression> {
         CronExpression::parse(*self.field.string())
     }
@@ -68,13 +70,24 @@ impl ScheduledEvent<'_> {
         self.expression()?.next_after(time, self.location)
     }
 
-    fn is_among(&self, events: &[Self]) -> bool {
-        let words = |event: &Self| event.field.string().value.split_whitespace();
-        let mut candidates = events
-            .iter()
-            .filter(|event| event.location == self.location);
-        candidates.any(|event| words(event).eq(words(self)))
+    fn key(&self) -> (&'a str, Vec<&'a str>) {
+        (
+            self.location,
+            self.field.string().value.split_whitespace().collect(),
+        )
     }
+}
+
+/// The `events` that `others` lack.
+fn subtract<'e, 'a>(
+    events: &'e [ScheduledEvent<'a>],
+    others: &[ScheduledEvent<'a>],
+) -> Vec<&'e ScheduledEvent<'a>> {
+    let known: HashSet<_> = others.iter().map(ScheduledEvent::key).collect();
+    events
+        .iter()
+        .filter(|event| !known.contains(&event.key()))
+        .collect()
 }
 
 fn read_events<'a>(shoot: &ShootState<'a>, key: &str) -> Vec<ScheduledEvent<'a>> {
@@ -113,27 +126,30 @@ pub(crate) fn compare_hibernation<'a>(
     if new.is_hibernated() && !old.is_hibernated() {
         changes.push(build(HibernationKind::Now, Some(now), old, enabled));
     }
-    let added_start = starts.iter().find(|start| !start.is_among(&old_starts));
-    let added_end = ends.iter().find(|end| !end.is_among(&old_ends));
-    let loses_start = old_starts.iter().any(|start| !start.is_among(&starts));
-    let loses_end = old_ends.iter().any(|end| !end.is_among(&ends));
-    let edit = added_start.or(added_end);
+    let (added_starts, added_ends) = (subtract(&starts, &old_starts), subtract(&ends, &old_ends));
+    let loses_start = !subtract(&old_starts, &starts).is_empty();
+    let loses_end = !subtract(&old_ends, &ends).is_empty();
+    let edit = added_starts.first().or(added_ends.first());
     let field = edit.map_or(new.spec("hibernation.schedules"), |event| event.field);
-    if added_start.is_some() || loses_end && !starts.is_empty() {
-        // A new start is the news, even if an existing one comes first.
-        let relevant = || {
-            let starts = starts.iter();
-            starts.filter(|start| added_start.is_none() || !start.is_among(&old_starts))
-        };
-        let first = relevant().filter_map(|start| start.next_after(now)).min();
-        let expressions = relevant().filter_map(ScheduledEvent::expression);
+    // A new start is what matters, even if an existing one comes first.
+    let relevant = if added_starts.is_empty() && loses_end {
+        starts.iter().collect()
+    } else {
+        added_starts
+    };
+    if !relevant.is_empty() {
+        let first = relevant
+            .iter()
+            .filter_map(|start| start.next_after(now))
+            .min();
+        let expressions = relevant.iter().filter_map(|start| start.expression());
         let recurrence = expressions.map(CronExpression::recurrence).min();
         let recurrence = recurrence.unwrap_or(Recurrence::Other);
         let kind = HibernationKind::Scheduled { first, recurrence };
         changes.push(build(kind, first, new, field));
     } else if loses_start && starts.is_empty() {
         changes.push(build(HibernationKind::Unscheduled, Some(now), new, field));
-    } else if !starts.is_empty() && (loses_start || added_end.is_some()) {
+    } else if !starts.is_empty() && (loses_start || !added_ends.is_empty()) {
         changes.push(build(HibernationKind::LessOften, Some(now), new, field));
     }
     changes
