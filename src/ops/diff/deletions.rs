@@ -2,8 +2,12 @@
 
 use std::collections::HashMap;
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::in_use::RemovedVersions;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::shoot::Shoot;
+use crate::base::model::time::Time;
 use crate::gardener::apply::field_at;
 use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
 use crate::ops::diff::DeletionOutcome;
@@ -21,6 +25,27 @@ pub(super) struct UndeletedShoot<'a> {
     pub manifest: &'a DecodedObject<'a>,
     /// The stored Shoot, or else the manifest.
     pub content: &'a DecodedObject<'a>,
+}
+
+impl<'a> UndeletedShoot<'a> {
+    /// Whether the change removes a version that the manifest names.
+    pub(super) fn loses_version(self, old: &Snapshot<'a>, new: &Snapshot<'a>, now: Time) -> bool {
+        let (Ok(old), Ok(new)) = (
+            old.profile_for(self.manifest),
+            new.profile_for(self.manifest),
+        ) else {
+            return false;
+        };
+        let removed = RemovedVersions::new(&old.profile, &new.profile, now);
+        let shoot = Shoot::read(self.manifest.cursor());
+        let mut images = shoot.workers.iter().filter_map(|worker| worker.image);
+        removed.kubernetes.contains_key(*shoot.kubernetes_version)
+            || images.any(|image| {
+                removed
+                    .images
+                    .contains_key(&(*image.name, image.version.unwrap_or_default()))
+            })
+    }
 }
 
 pub(super) fn decide_deletion(

@@ -242,19 +242,22 @@ fn compare<T>(
     let mut open = open_questions::find_unpaired_objects(&ambiguous, is_selected);
     let has_objects = pairs.iter().any(|pair| pair.is_selected) || !open.is_empty();
 
+    let snapshots = [&old_side, &new_side]
+        .map(|side| Snapshot::new(side, &shared, sources, &settings.provider_rules));
+    let removed = pairs
+        .iter()
+        .filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
+    let mut undeleted_shoots = deletions::find_undeleted_shoots(removed, &exports);
+    // The API server rejects the removal of their version, which an open question reports.
+    undeleted_shoots
+        .retain(|shoot| !shoot.loses_version(&snapshots[0], &snapshots[1], settings.now));
     let compared = objects::ComparedRevisions {
         old: &old_side,
         new: &new_side,
         context: &shared,
         stored_shoots: stored_shoots::index_shoots(&shoots),
-        undeleted_shoots: deletions::find_undeleted_shoots(
-            pairs
-                .iter()
-                .filter_map(|pair| pair.old.filter(|_| pair.new.is_none())),
-            &exports,
-        ),
-        snapshots: [&old_side, &new_side]
-            .map(|side| Snapshot::new(side, &shared, sources, &settings.provider_rules)),
+        undeleted_shoots,
+        snapshots,
         sources,
         settings,
     };

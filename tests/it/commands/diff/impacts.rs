@@ -340,14 +340,22 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
 }
 
 #[test]
-fn added_and_removed_shoots_are_not_affected() {
+fn added_and_deleted_shoots_are_not_affected() {
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
-    for (old, new) in [
-        (PROFILE.to_owned(), format!("{turned}---\n{SHOOT}")),
-        (format!("{PROFILE}---\n{SHOOT}"), turned.clone()),
+    let confirmed = SHOOT.replacen(
+        "metadata: {",
+        "metadata: {annotations: {confirmation.gardener.cloud/deletion: 'true'}, ",
+        1,
+    );
+    for (old, new, pools) in [
+        (PROFILE.to_owned(), format!("{turned}---\n{SHOOT}"), 0),
+        (format!("{PROFILE}---\n{confirmed}"), turned.clone(), 0),
+        // Without a confirmation, the Shoot keeps running.
+        (format!("{PROFILE}---\n{SHOOT}"), turned.clone(), 1),
     ] {
         let report = json(&old, &new, &[]);
-        assert_eq!(one(&report, "flavor")["pools"], json!([]));
+        let affected = one(&report, "flavor")["pools"].as_array().map(Vec::len);
+        assert_eq!(affected, Some(pools));
     }
 }
 
