@@ -46,6 +46,7 @@ fn a_page_names_its_landscape_and_lists_parents_first() {
         ("table", "html"),
         ("table", "markdown"),
         ("maintain", "html"),
+        ("maintain", "markdown"),
         ("uses", "markdown"),
     ] {
         assert_order(&dir.run(&[command, "-f", format]).stdout, ORDER);

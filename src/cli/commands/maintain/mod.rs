@@ -336,14 +336,16 @@ impl MaintainCommand<'_> {
             MaintainFormat::Table if args.is_summary() => {
                 io.render(summary().document(!args.explain), quiet, color)
             }
-            MaintainFormat::Markdown if args.is_summary() => {
-                summary().document(false).quiet(quiet).markdown()
-            }
+            MaintainFormat::Markdown if args.is_summary() => summary()
+                .document(false)
+                .in_landscape(self.sources)
+                .quiet(quiet)
+                .markdown(),
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
             MaintainFormat::Html => self.render_page(forecast),
-            MaintainFormat::Markdown => report.markdown().markdown(),
+            MaintainFormat::Markdown => report.markdown().in_landscape(self.sources).markdown(),
             MaintainFormat::Csv if forecast.shoots.is_empty() => {
                 view::profiles_csv(&report.profiles)
             }

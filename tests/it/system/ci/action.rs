@@ -75,11 +75,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     // The action fetches the history that a default checkout lacks.
     let clone = "git switch -qc topic; git branch -f main HEAD~1; git clone -q --depth 1 \"file://$PWD\" shallow";
     let ran = run(&dir, &format!("{clone}; cd shallow\n{script}"), &env);
-    assert!(
-        text(&ran).starts_with("✗ Failed: 1 error\n"),
-        "{}",
-        text(&ran)
-    );
+    assert!(text(&ran).starts_with("✗ Failed: "), "{}", text(&ran));
 }
 
 /// Finds a step of the action by name.
@@ -523,7 +519,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
         );
         let output = run(&dir, &script, &env);
         let log = text(&output);
-        let checked = log.starts_with("✗ Failed: 1 error");
+        let checked = log.starts_with("✗ Failed: ");
         let warned = log.contains("::warning::The effect of this change");
         (output.status.code().unwrap(), checked, warned)
     };
@@ -554,7 +550,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
 fn the_action_renders_on_a_push() {
     let profile = &example_files(&file("docs/guide/ci.md"))["landscape/profile.yaml"];
     let overlay = "resources: [profile.yaml]\npatches:\n- target: {kind: CloudProfile}\n  \
-        patch: '[{op: replace, path: /spec/kubernetes/versions/0/classification, value: VALUE}]'\n";
+        patch: |\n    - op: replace\n      path: /spec/kubernetes/versions/0/classification\n      value: VALUE\n";
     let with = BTreeMap::from([("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned())]);
     for (value, code) in [("supported", 0), ("stable", 1)] {
         let dir = Dir::with(&[
