@@ -2,15 +2,13 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use serde_json::Value;
-
 use crate::analysis::impact::{Change, ImpactKind};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
-use crate::ops::diff::ObjectDetails;
+use crate::ops::diff::{FieldEdit, ObjectDetails};
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
 /// additions and removals are described. Any other field is not analyzed.
@@ -113,34 +111,6 @@ const AUTHORED_FIELDS: [&str; 5] = [
     "metadata.ownerReferences",
     "spec",
 ];
-
-/// A changed value.
-#[derive(Clone, Debug)]
-pub(crate) struct FieldEdit {
-    /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
-    pub section: String,
-    /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
-    pub path: String,
-    /// The value in the new revision, or the key that enclosed a removed one.
-    pub place: Place,
-    /// The old and the new value. `None` if it is not set.
-    pub values: [Option<Value>; 2],
-}
-
-impl FieldEdit {
-    /// Whether only the order of a list changes.
-    pub(crate) fn is_reordering(&self) -> bool {
-        let [Some(Value::Array(old)), Some(Value::Array(new))] = &self.values else {
-            return false;
-        };
-        let sort = |items: &[Value]| {
-            let mut items: Vec<String> = items.iter().map(Value::to_string).collect();
-            items.sort_unstable();
-            items
-        };
-        old != new && sort(old) == sort(new)
-    }
-}
 
 /// Sets the edited fields in `details`, whose changes are known. `items` are two revisions of a
 /// Shoot, or of a profile if its new effective `profile` is given.

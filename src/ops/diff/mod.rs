@@ -5,6 +5,7 @@
 mod changed;
 mod comparison;
 mod deletions;
+mod edited_value;
 mod field_edits;
 mod findings;
 mod harmless_edits;
@@ -39,7 +40,7 @@ use crate::check::apply::{MaterializedObjects, OutdatedExports, Store};
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
-pub(crate) use field_edits::FieldEdit;
+pub(crate) use edited_value::FieldEdit;
 pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{

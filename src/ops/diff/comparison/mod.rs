@@ -8,7 +8,7 @@ use crate::analysis::impact::{Change, ObjectImpact, ShootRisk, ShootUpdate};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::ops::diff::field_edits::FieldEdit;
+use crate::ops::diff::edited_value::FieldEdit;
 use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 
 /// The result of comparing two revisions.

@@ -1,0 +1,33 @@
+//! A value that differs between two revisions of an object.
+
+use serde_json::Value;
+
+use crate::base::source::Place;
+
+/// A changed value.
+#[derive(Clone, Debug)]
+pub(crate) struct FieldEdit {
+    /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
+    pub section: String,
+    /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
+    pub path: String,
+    /// The value in the new revision, or the key that enclosed a removed one.
+    pub place: Place,
+    /// The old and the new value. `None` if it is not set.
+    pub values: [Option<Value>; 2],
+}
+
+impl FieldEdit {
+    /// Whether only the order of a list changes.
+    pub(crate) fn is_reordering(&self) -> bool {
+        let [Some(Value::Array(old)), Some(Value::Array(new))] = &self.values else {
+            return false;
+        };
+        let sort = |items: &[Value]| {
+            let mut items: Vec<String> = items.iter().map(Value::to_string).collect();
+            items.sort_unstable();
+            items
+        };
+        old != new && sort(old) == sort(new)
+    }
+}
