@@ -1,6 +1,7 @@
 //! Loads the landscapes again with other contents for some files, to see whether those matter.
 
 use std::collections::{BTreeSet, HashMap};
+use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
@@ -178,6 +179,14 @@ impl<'p, 'a> Prober<'p, 'a> {
         self.cache = loader.cache;
         let cache = &mut self.cache;
         self.monitor = cache.probe.take().unwrap_or_default();
+        // Without the reference to it, a patch would pass for a plain manifest.
+        let original = &self.original.cache;
+        manifests.retain(|input| {
+            let path = head.relative_path(Path::new(self.sources.get(input.file).path()));
+            !path.is_some_and(|path| {
+                original.rendered_paths.contains(&path) && !original.loaded_paths.contains(&path)
+            })
+        });
         manifests.append(&mut self.monitor.releases);
         contents.manifests = manifests.iter().map(|input| input.file).collect();
         let failures = cache.failures.drain(..);

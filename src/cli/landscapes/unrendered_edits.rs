@@ -156,9 +156,9 @@ impl EditAnalysis<'_, '_> {
         for input in 0..self.inputs.len() {
             self.classify_hunks(input, &mut edits);
         }
+        self.remove_redundant(&mut edits.ineffective);
         edits.ineffective.retain(|edit| !self.is_harmless(edit));
         self.remove_refactorings(&mut edits);
-        self.remove_redundant(&mut edits.ineffective);
         for edit in edits.effective.iter().chain(&edits.required) {
             let parts = match self.inputs[edit.input].is_template {
                 true => self.find_unused_branches(edit),

@@ -242,7 +242,7 @@ fn every_command_reports_a_missing_separator() {
 #[test]
 fn missing_inputs_are_reported_with_the_reason() {
     let dir = Dir::with(&[
-        ("set/.cpcap.yaml", "exclude: [left/]\nwith:\n- ../nowhere\n"),
+        ("set/.cpcap.yaml", "exclude: [left/]\nwith:\n- nowhere\n"),
         ("set/left/aws.yaml", PROFILE),
         ("set/mixed/left/aws.yaml", PROFILE),
         ("set/mixed/own/aws.yaml", PROFILE),
@@ -288,7 +288,7 @@ fn missing_inputs_are_reported_with_the_reason() {
         let ran = run_in(&at, &[command, &["aws.yaml"]].concat(), "", &[]);
         assert!(
             ran.stderr.contains(
-                "cannot read ../nowhere: no such file or directory; listed under `with` at \
+                "cannot read nowhere: no such file or directory; listed under `with` at \
                  .cpcap.yaml:3:3"
             ),
             "{command:?}: {}",

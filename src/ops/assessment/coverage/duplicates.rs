@@ -118,11 +118,11 @@ impl Assessment<'_> {
         SourceMap::new(sources).relocate(&mut finding);
         self.add_findings(category, [finding]);
         if let Some(coverage) = &mut self.summary.coverage {
-            let kind = CoverageGap::AmbiguousObject;
+            // It is the error that fails, so the gap must not count as a second problem.
             coverage.extend([RecordedGap {
-                kind,
+                kind: CoverageGap::AmbiguousObject,
                 subject,
-                fails,
+                fails: false,
             }]);
         }
     }

@@ -170,6 +170,19 @@ fn patches_and_variables_without_effect_are_named() {
         ],
         &["the edit to lines 5-6 of live/kustomization.yaml"],
     );
+    let entry = "patches:\n- {path: purpose.yaml, target: {kind: Shoot, name: wbe}}\n";
+    let patch = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: any}\nspec: {purpose: testing}\n";
+    assert_unrendered(
+        &sample("kustomize"),
+        &[
+            ("live/kustomization.yaml", "patches:\n", entry),
+            ("live/purpose.yaml", "", patch),
+        ],
+        &[
+            "the edit to line 5 of live/kustomization.yaml",
+            "the edit to lines 1-4 of live/purpose.yaml",
+        ],
+    );
     assert_unrendered(
         &sample("flux"),
         &[(
