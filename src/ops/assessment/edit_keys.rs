@@ -196,6 +196,34 @@ impl EditKey {
         }
     }
 
+    /// The version whose classification or dates change.
+    pub(crate) fn reclassified_version(&self) -> Option<ImpactEntry<'_>> {
+        match self {
+            Self::Change(change) if change.kind == ImpactKind::Classification => {
+                change.entry.as_ref().map(EntryName::entry)
+            }
+            _ => None,
+        }
+    }
+
+    /// The rule of a finding.
+    pub(crate) fn rule(&self) -> Option<&'static str> {
+        match self {
+            Self::Finding { rule, .. } => Some(rule),
+            _ => None,
+        }
+    }
+
+    /// Equal for the findings about one mistake whose messages name different things.
+    pub(crate) fn mistake(&self) -> Option<(&'static str, String)> {
+        match self {
+            Self::Finding { rule, anchor, .. } if !anchor.is_empty() => {
+                Some((rule, anchor.clone()))
+            }
+            _ => None,
+        }
+    }
+
     /// The removal of an entry is the same edit, whichever Shoots still use it.
     fn as_removal(&self, is_in_use: bool) -> Option<Self> {
         let Self::Change(change) = self else {

@@ -39,6 +39,7 @@ pub(crate) enum EventKind {
     /// The provider may replace the nodes.
     MayReplaceNodes,
     Update(VersionUpdate),
+    RestartKubelet,
 }
 
 /// An update by maintenance.
@@ -128,10 +129,14 @@ impl TimelineEvent<'_> {
         total
     }
 
-    /// An automatic update that drains no nodes is what the Shoot's owner asked for.
+    /// Workloads keep running while kubelet restarts, and an automatic update is what the Shoot's
+    /// owner asked for.
     fn is_disturbing(self) -> bool {
-        self.update()
-            .is_none_or(|update| update.is_forced || self.nodes().is_drained())
+        match self.kind {
+            EventKind::RestartKubelet => false,
+            EventKind::Update(update) => update.is_forced || self.nodes().is_drained(),
+            _ => true,
+        }
     }
 }
 
@@ -187,10 +192,16 @@ impl Timeline {
                     NodeAction::Roll => EventKind::ReplaceNodes,
                     NodeAction::InPlace => EventKind::UpdateNodesInPlace,
                     NodeAction::Unknown => EventKind::MayReplaceNodes,
+                    NodeAction::None if pool.restarts_kubelet => EventKind::RestartKubelet,
                     NodeAction::Create | NodeAction::Delete | NodeAction::None => continue,
                 };
                 let timing = pool.action_causes().map(|cause| cause.timing).min();
-                add(timing.unwrap_or(pool.timing), kind, pool.nodes);
+                let drained = Some(pool.nodes).filter(|_| kind != EventKind::RestartKubelet);
+                add(
+                    timing.unwrap_or(pool.timing),
+                    kind,
+                    drained.unwrap_or_default(),
+                );
             }
         }
     }
@@ -216,6 +227,14 @@ impl Timeline {
             .collect();
         events.stable_sort_by_key(|event| (event.time, Reverse(event.scope.shoots.len())));
         events
+    }
+
+    /// Whether an update starts from a version. `image` is empty for Kubernetes.
+    pub(crate) fn updates_from(&self, image: &str, version: &str) -> bool {
+        self.events.iter().any(|((_, kind), scope)| {
+            matches!(kind, EventKind::Update(update) if update.image == image)
+                && scope.from.contains(version)
+        })
     }
 
     /// Whether an event drains nodes, or is an upgrade that the Shoot's owner did not ask for.

@@ -70,7 +70,7 @@ impl CheckReport {
             let outcome = CheckOutcome {
                 summary,
                 failures: &failures,
-                entries: &diff::merge_entries(entries.clone(), &[], self.expand),
+                entries: &diff::merge_entries(entries.clone(), &summary.timeline, &[], self.expand),
             };
             let changed = pluralize(summary.changed_objects, "object");
             self.results.push(LandscapeResult {

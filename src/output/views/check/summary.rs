@@ -9,7 +9,12 @@ impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub(crate) fn change_report(&self) -> ChangeReport {
         let names = self.landscape_names();
-        let mut entries = merge_entries(self.entries.clone(), &names, self.expand);
+        let mut entries = merge_entries(
+            self.entries.clone(),
+            &self.summary.timeline,
+            &names,
+            self.expand,
+        );
         let outcome = CheckOutcome {
             summary: &self.summary,
             failures: &self.failures,

@@ -7,6 +7,7 @@ use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
+use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::ops::assessment::{Category, EditKey};
@@ -67,6 +68,10 @@ impl EntrySubject {
             kind: item.object.kind.as_str().to_owned(),
             name: item.object.qualified(),
         }
+    }
+
+    pub(super) fn is_shoot(&self) -> bool {
+        self.kind == ObjectKind::Shoot.as_str()
     }
 }
 

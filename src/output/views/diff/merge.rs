@@ -1,14 +1,15 @@
 //! Merges the entries that stand for the same edit in several objects or landscapes.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use super::affected::AffectedShoot;
+use super::condense::condense_entries;
 use super::entry::{AFFECTS, EntrySubject, REGIONS};
 use super::messages::{MAX_NAMES, name_list};
-use super::siblings::{MAX_UNGROUPED, collect_distinct};
-use super::{EntryDetail, EntryMarker, ReportEntry};
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::ops::assessment::{Category, EditKey};
+use super::siblings::collect_distinct;
+use super::{EntryDetail, ReportEntry};
+use crate::analysis::messages::{group_by_key, join_with_and};
+use crate::ops::assessment::{Category, Timeline};
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
@@ -19,6 +20,7 @@ const MAX_LINES_PER_LABEL: usize = 2;
 /// checked.
 pub(crate) fn merge_entries(
     entries: Vec<ReportEntry>,
+    timeline: &Timeline,
     landscapes: &[String],
     expand: bool,
 ) -> Vec<ReportEntry> {
@@ -30,47 +32,11 @@ pub(crate) fn merge_entries(
     let entries = groups.map(|(_, entries)| merge_group(entries, landscapes));
     match expand {
         true => entries.collect(),
-        false => condense_existing(drop_repetitions(entries.collect())),
+        false => condense_entries(entries.collect(), timeline),
     }
 }
 
-/// Leaves out the edits that a problem names. The warnings at the location of a failure become one of
-/// its details.
-fn drop_repetitions(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
-    let problems = entries.iter().filter(|entry| is_problem(entry));
-    let named: BTreeSet<EditKey> = problems
-        .flat_map(|entry| &entry.edits)
-        .filter_map(EditKey::named_edit)
-        .collect();
-    entries.retain(|entry| {
-        let is_named = |key: &EditKey| key.named_edit().is_some_and(|edit| named.contains(&edit));
-        entry.section != Category::Routine
-            || entry.edits.is_empty()
-            || !entry.edits.iter().all(is_named)
-    });
-    let mut failures = HashMap::new();
-    for (index, entry) in entries.iter().enumerate() {
-        if entry.marker == EntryMarker::Failure && !entry.location.is_empty() {
-            failures.entry(entry.location.clone()).or_insert(index);
-        }
-    }
-    let find_failure = |entry: &ReportEntry| {
-        let is_single = entry.section == Category::Warning && entry.similar.is_empty();
-        failures.get(&entry.location).copied().filter(|_| is_single)
-    };
-    let rules = entries.iter().filter_map(|entry| {
-        let rule = entry.details.iter().find(|detail| detail.label == "rule")?;
-        Some((find_failure(entry)?, rule.text.clone()))
-    });
-    for (index, rules) in group_by_key(rules) {
-        let rules = collect_distinct(rules.into_iter()).join(", ");
-        entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
-    }
-    entries.retain(|entry| find_failure(entry).is_none());
-    entries
-}
-
-fn is_problem(entry: &ReportEntry) -> bool {
+pub(super) fn is_problem(entry: &ReportEntry) -> bool {
     matches!(
         entry.section,
         Category::Error | Category::Risk | Category::Accepted
@@ -225,41 +191,4 @@ fn describe_objects(entries: &[&ReportEntry]) -> String {
         _ => name_list(names, kind, false),
     });
     kinds.collect::<Vec<_>>().join(", ")
-}
-
-/// Reduces each problem that the change did not cause to one line, and many to one in all.
-fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
-    for section in [Category::Blocker, Category::Existing] {
-        let problems = entries.extract_if(.., |entry| entry.section == section);
-        let problems = problems.flat_map(|mut entry| {
-            let similar = std::mem::take(&mut entry.similar);
-            std::iter::once(entry).chain(similar)
-        });
-        let objects = group_by_key(problems.map(|entry| (entry.object.clone(), entry)));
-        if objects.len() > MAX_UNGROUPED {
-            let count = objects.iter().map(|(_, problems)| problems.len()).sum();
-            let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
-            let text = format!(
-                "{} in {first} and {others} (use --expand)",
-                pluralize(count, "error")
-            );
-            entries.push(ReportEntry::new(section, "", text));
-            continue;
-        }
-        entries.extend(objects.into_iter().map(|(object, problems)| {
-            let details = problems.iter().flat_map(|problem| &problem.details);
-            let rules = details.filter(|detail| detail.label == "rule");
-            let rules = collect_distinct(rules.map(|detail| &detail.text));
-            let text = match (object.as_str(), rules.as_slice()) {
-                ("", _) => problems[0].text.clone(),
-                (_, []) => format!("{object}: {}", problems[0].text),
-                (_, rules) => format!("{object}: {}", name_list(rules, "rule", false)),
-            };
-            ReportEntry {
-                location: problems[0].location.clone(),
-                ..ReportEntry::new(section, "", text)
-            }
-        }));
-    }
-    entries
 }

@@ -4,6 +4,7 @@
 
 mod affected;
 mod changes;
+mod condense;
 mod context;
 mod coverage;
 mod entry;

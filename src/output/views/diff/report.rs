@@ -72,7 +72,7 @@ impl ChangeReport {
             headline: summary::format_headline(assessment),
             landscapes: Vec::new(),
             timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
-            entries: merge_entries(entries, &[], expand),
+            entries: merge_entries(entries, &assessment.summary.timeline, &[], expand),
             summary: summary::format_totals(assessment),
             coverage: (assessment.comparison.coverage.iter())
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
@@ -352,7 +352,8 @@ fn identify_rollout(entry: ReportEntry, pool: PlannedPool<'_>) -> ReportEntry {
         NodeAction::Roll => "replaces the nodes of running Shoots",
         NodeAction::InPlace => "drains and updates the nodes of running Shoots in place",
         NodeAction::Unknown => "may replace the nodes of running Shoots",
-        NodeAction::Create | NodeAction::Delete | NodeAction::None => return entry,
+        NodeAction::None => "restarts kubelet in running Shoots",
+        NodeAction::Create | NodeAction::Delete => return entry,
     };
     ReportEntry {
         edits: vec![EditKey::for_rollout(pool)],

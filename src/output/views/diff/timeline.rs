@@ -117,6 +117,7 @@ fn describe_event(event: TimelineEvent<'_>) -> Vec<String> {
         EventKind::RemoveNodes => return vec![format!("removes {replaced}")],
         EventKind::ReplaceNodes => return vec![format!("replaces {replaced}")],
         EventKind::UpdateNodesInPlace => return vec![format!("updates {in_place} in place")],
+        EventKind::RestartKubelet => return vec!["restarts kubelet".to_owned()],
         EventKind::MayReplaceNodes => return vec![format!("may replace {replaced}")],
     };
     let from = match &sort_versions(event)[..] {
@@ -209,7 +210,7 @@ pub(crate) struct EventJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     date: Option<String>,
     /// What happens.
-    #[schemars(extend("enum" = ["deleteShoot", "removeNodes", "replaceNodes", "updateNodesInPlace", "mayReplaceNodes", "update"]))]
+    #[schemars(extend("enum" = ["deleteShoot", "removeNodes", "replaceNodes", "updateNodesInPlace", "mayReplaceNodes", "update", "restartKubelet"]))]
     action: &'static str,
     /// For `update`, the versions.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -272,6 +273,7 @@ impl EventJson {
                 EventKind::UpdateNodesInPlace => "updateNodesInPlace",
                 EventKind::MayReplaceNodes => "mayReplaceNodes",
                 EventKind::Update(_) => "update",
+                EventKind::RestartKubelet => "restartKubelet",
             },
             update: event.update().map(|update| UpdateJson {
                 image: Some(update.image.clone()).filter(|image| !image.is_empty()),

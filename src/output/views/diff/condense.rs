@@ -1,0 +1,128 @@
+//! Shortens a report by what another part of it already says. `--expand` skips this.
+
+use std::collections::{BTreeSet, HashMap};
+
+use super::entry::AFFECTS;
+use super::merge::is_problem;
+use super::messages::name_list;
+use super::siblings::{MAX_UNGROUPED, collect_distinct};
+use super::{EntryMarker, ReportEntry};
+use crate::analysis::messages::{group_by_key, pluralize};
+use crate::ops::assessment::{Category, EditKey, Timeline};
+
+pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -> Vec<ReportEntry> {
+    let mut entries = fold_mistakes(condense_existing(entries));
+    drop_named_edits(&mut entries);
+    attach_to_failures(&mut entries);
+    for entry in entries
+        .iter_mut()
+        .filter(|entry| entry.section == Category::Routine)
+    {
+        let is_scheduled = |key: &EditKey| {
+            let version = key.reclassified_version();
+            version.is_some_and(|version| timeline.updates_from(version.of, &version.name))
+        };
+        if entry.edits.iter().any(is_scheduled) {
+            entry.details.retain(|detail| detail.label != AFFECTS);
+        }
+    }
+    entries
+}
+
+/// Lists a mistake once if its message differs between profiles, as when it names their machine types.
+fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
+    let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
+        let is_profile = entry
+            .subject
+            .as_ref()
+            .is_some_and(|subject| !subject.is_shoot());
+        let mistake = match &entry.edits[..] {
+            [key] if is_profile => key.mistake(),
+            _ => None,
+        };
+        // The findings of one object are about different things.
+        ((entry.section, mistake.ok_or(index)), entry)
+    });
+    let groups = group_by_key(keyed).into_iter();
+    groups
+        .flat_map(|(_, mut entries)| {
+            let first = entries[0].object.clone();
+            let others = entries
+                .extract_if(.., |entry| entry.object != first)
+                .collect();
+            entries[0].add_similar(others);
+            entries
+        })
+        .collect()
+}
+
+/// Leaves out the edits that a problem names.
+fn drop_named_edits(entries: &mut Vec<ReportEntry>) {
+    let problems = entries.iter().filter(|entry| is_problem(entry));
+    let named: BTreeSet<EditKey> = problems
+        .flat_map(|entry| &entry.edits)
+        .filter_map(EditKey::named_edit)
+        .collect();
+    entries.retain(|entry| {
+        let is_named = |key: &EditKey| key.named_edit().is_some_and(|edit| named.contains(&edit));
+        entry.section != Category::Routine
+            || entry.edits.is_empty()
+            || !entry.edits.iter().all(is_named)
+    });
+}
+
+/// Turns the warnings at the location of a failure into one of its details.
+fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
+    let mut failures = HashMap::new();
+    for (index, entry) in entries.iter().enumerate() {
+        if entry.marker == EntryMarker::Failure && !entry.location.is_empty() {
+            failures.entry(entry.location.clone()).or_insert(index);
+        }
+    }
+    let find_failure = |entry: &ReportEntry| {
+        let rule = entry.edits.first()?.rule()?;
+        let is_single = entry.section == Category::Warning && entry.similar.is_empty();
+        Some((*failures.get(&entry.location).filter(|_| is_single)?, rule))
+    };
+    for (index, rules) in group_by_key(entries.iter().filter_map(find_failure)) {
+        let rules = collect_distinct(rules.into_iter()).join(", ");
+        entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
+    }
+    entries.retain(|entry| find_failure(entry).is_none());
+}
+
+/// Reduces each problem that the change did not cause to one line, and many to one in all.
+fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
+    for section in [Category::Blocker, Category::Existing] {
+        let problems = entries.extract_if(.., |entry| entry.section == section);
+        let problems = problems.flat_map(|mut entry| {
+            let similar = std::mem::take(&mut entry.similar);
+            std::iter::once(entry).chain(similar)
+        });
+        let objects = group_by_key(problems.map(|entry| (entry.object.clone(), entry)));
+        if objects.len() > MAX_UNGROUPED {
+            let count = objects.iter().map(|(_, problems)| problems.len()).sum();
+            let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
+            let text = format!(
+                "{} in {first} and {others} (use --expand)",
+                pluralize(count, "error")
+            );
+            entries.push(ReportEntry::new(section, "", text));
+            continue;
+        }
+        entries.extend(objects.into_iter().map(|(object, problems)| {
+            let keys = problems.iter().filter_map(|problem| problem.edits.first());
+            let rules = collect_distinct(keys.filter_map(EditKey::rule));
+            let text = match (object.as_str(), rules.as_slice()) {
+                ("", _) => problems[0].text.clone(),
+                (_, []) => format!("{object}: {}", problems[0].text),
+                (_, rules) => format!("{object}: {}", name_list(rules, "rule", false)),
+            };
+            ReportEntry {
+                location: problems[0].location.clone(),
+                ..ReportEntry::new(section, "", text)
+            }
+        }));
+    }
+    entries
+}
