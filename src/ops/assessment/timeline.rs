@@ -8,8 +8,10 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
-use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming};
-use crate::ops::diff::{NodePlan, ShootEvent};
+use crate::gardener::nodes::{
+    CauseKind, HibernationKind, NodeAction, NodeCause, NodeRange, NodeTiming, PoolChange,
+};
+use crate::ops::diff::{DeletionOutcome, NodePlan, ShootEvent, ShootPlan};
 
 /// The events of one or more landscapes.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +23,10 @@ pub(crate) struct Timeline {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum EventTime {
     Planned(NodeTiming),
+    /// Repeatedly, by a hibernation schedule. Holds the first time if that is known.
+    Scheduled(Option<Time>),
+    /// Once someone confirms the deletion of a Shoot.
+    OnceConfirmed,
     /// In the first maintenance window after a lifecycle date.
     After(Time),
 }
@@ -33,6 +39,7 @@ impl EventTime {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum EventKind {
     DeleteShoot,
+    Hibernate,
     RemoveNodes,
     ReplaceNodes,
     UpdateNodesInPlace,
@@ -165,43 +172,15 @@ impl Timeline {
 
     pub(super) fn add_node_plan(&mut self, landscape: Option<&str>, plan: &NodePlan<'_>) {
         for shoot in &plan.shoots {
-            let id = ShootId::new(landscape, &AffectedPool::whole(shoot.item));
-            let mut add = |timing, kind: EventKind, nodes| {
+            let id = ShootId::new(landscape, &shoot.affected());
+            for (time, kind, nodes) in list_planned_events(shoot) {
                 let is_in_place = kind == EventKind::UpdateNodesInPlace;
-                let scope = self.events.entry((EventTime::Planned(timing), kind));
-                let total = scope.or_default().shoots.entry(id.clone()).or_default();
-                total.add(nodes, is_in_place);
-            };
-            if matches!(shoot.event, ShootEvent::Deleted { .. }) {
-                let nodes = shoot.pools.iter().map(|pool| pool.removed_nodes()).sum();
-                add(NodeTiming::Immediate, EventKind::DeleteShoot, nodes);
-                continue;
-            }
-            for pool in &shoot.pools {
-                let removed = pool.removed_nodes();
-                if removed.maximum > 0 {
-                    let timing = pool.size_causes().map(|cause| cause.timing).min();
-                    add(
-                        timing.unwrap_or(pool.timing),
-                        EventKind::RemoveNodes,
-                        removed,
-                    );
-                }
-                let kind = match pool.action {
-                    _ if pool.nodes.maximum == 0 => continue,
-                    NodeAction::Roll => EventKind::ReplaceNodes,
-                    NodeAction::InPlace => EventKind::UpdateNodesInPlace,
-                    NodeAction::Unknown => EventKind::MayReplaceNodes,
-                    NodeAction::None if pool.restarts_kubelet => EventKind::RestartKubelet,
-                    NodeAction::Create | NodeAction::Delete | NodeAction::None => continue,
-                };
-                let timing = pool.action_causes().map(|cause| cause.timing).min();
-                let drained = Some(pool.nodes).filter(|_| kind != EventKind::RestartKubelet);
-                add(
-                    timing.unwrap_or(pool.timing),
-                    kind,
-                    drained.unwrap_or_default(),
-                );
+                let scope = self.events.entry((time, kind)).or_default();
+                scope
+                    .shoots
+                    .entry(id.clone())
+                    .or_default()
+                    .add(nodes, is_in_place);
             }
         }
     }
@@ -241,4 +220,53 @@ impl Timeline {
     pub(crate) fn is_disturbing(&self) -> bool {
         self.events().into_iter().any(TimelineEvent::is_disturbing)
     }
+}
+
+/// Returns what the node plan does to a Shoot, with the nodes that each event drains.
+fn list_planned_events(shoot: &ShootPlan<'_>) -> Vec<(EventTime, EventKind, NodeRange)> {
+    if let ShootEvent::Deleted(outcome) = shoot.event {
+        let time = match outcome {
+            DeletionOutcome::Confirmed => EventTime::Planned(NodeTiming::Immediate),
+            DeletionOutcome::Unconfirmed => EventTime::OnceConfirmed,
+            DeletionOutcome::Rejected(_) => return Vec::new(),
+        };
+        let nodes = shoot.pools.iter().map(PoolChange::removed_nodes).sum();
+        return vec![(time, EventKind::DeleteShoot, nodes)];
+    }
+    let mut events = Vec::new();
+    for hibernation in &shoot.hibernations {
+        let time = match hibernation.kind {
+            HibernationKind::Now => EventTime::Planned(NodeTiming::Immediate),
+            HibernationKind::Scheduled { first, .. } => EventTime::Scheduled(first),
+            HibernationKind::LessOften | HibernationKind::Unscheduled => continue,
+        };
+        events.push((time, EventKind::Hibernate, hibernation.nodes));
+    }
+    for pool in &shoot.pools {
+        let find_time = |causes: Vec<&NodeCause>| {
+            let timing = causes.iter().map(|cause| cause.timing).min();
+            EventTime::Planned(timing.unwrap_or(pool.timing))
+        };
+        let removed = pool.removed_nodes();
+        let hibernates = pool
+            .causes
+            .iter()
+            .any(|cause| cause.kind == CauseKind::Hibernates);
+        if removed.maximum > 0 && !hibernates {
+            let time = find_time(pool.size_causes().collect());
+            events.push((time, EventKind::RemoveNodes, removed));
+        }
+        let (kind, nodes) = match pool.action {
+            _ if pool.nodes.maximum == 0 => continue,
+            NodeAction::Roll => (EventKind::ReplaceNodes, pool.nodes),
+            NodeAction::InPlace => (EventKind::UpdateNodesInPlace, pool.nodes),
+            NodeAction::Unknown => (EventKind::MayReplaceNodes, pool.nodes),
+            NodeAction::None if pool.restarts_kubelet => {
+                (EventKind::RestartKubelet, NodeRange::default())
+            }
+            NodeAction::Create | NodeAction::Delete | NodeAction::None => continue,
+        };
+        events.push((find_time(pool.action_causes().collect()), kind, nodes));
+    }
+    events
 }

@@ -47,6 +47,7 @@ impl EditReview {
             summary,
             failures: &Failures::new(assessment),
             entries: &report.entries,
+            touches_objects: true,
         };
         let passed = match is_partial {
             true => "For this edit of the named files, `cpcap check` would pass",

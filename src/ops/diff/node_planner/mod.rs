@@ -73,7 +73,12 @@ impl<'a> NodePlan<'a> {
             } else if fields.iter().any(|field| is_profile_field(&field.section))
                 && snapshot.has_shoots(object.item)
             {
-                fields.retain(|field| !is_profile_field(&field.section));
+                let known: Vec<_> = fields
+                    .extract_if(.., |field| is_profile_field(&field.section))
+                    .collect();
+                if !profiles.contains(&id) {
+                    details.other_edits.extend(known);
+                }
             }
             let sections: HashSet<_> = fields.iter().map(|field| &field.section).collect();
             object

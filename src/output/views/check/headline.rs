@@ -16,6 +16,8 @@ pub(crate) struct CheckOutcome<'a> {
     pub failures: &'a Failures,
     /// The merged entries of its report.
     pub entries: &'a [ReportEntry],
+    /// Whether a changed file has a Gardener object, or is an input of one.
+    pub touches_objects: bool,
 }
 
 impl CheckOutcome<'_> {
@@ -77,7 +79,15 @@ impl CheckOutcome<'_> {
             return format!("{lead}: {}", clauses.join("; "));
         }
         let reason = match self.status() {
-            ReportStatus::Passed if summary.changed_objects == 0 => "no Gardener object changed",
+            ReportStatus::Passed if summary.changed_objects == 0 => {
+                if self.touches_objects {
+                    "the edits leave every Gardener object as it is"
+                } else if summary.linted_objects == 0 {
+                    "no Gardener object changed, and none was found"
+                } else {
+                    "no Gardener object changed"
+                }
+            }
             ReportStatus::Passed if summary.lacks_shoots => {
                 "no new errors; there were no Shoots to check"
             }

@@ -70,6 +70,7 @@ impl CheckReport {
             let outcome = CheckOutcome {
                 summary,
                 failures: &failures,
+                touches_objects: false,
                 entries: &diff::merge_entries(entries.clone(), &summary.timeline, &[], self.expand),
             };
             let changed = pluralize(summary.changed_objects, "object");

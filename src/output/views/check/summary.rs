@@ -19,6 +19,7 @@ impl CheckReport {
             summary: &self.summary,
             failures: &self.failures,
             entries: &entries,
+            touches_objects: self.files.iter().any(|file| file.feeds_objects),
         };
         let (status, headline) = (outcome.status(), outcome.describe("Passed", "Failed"));
         let mut report = ChangeReport {

@@ -104,6 +104,9 @@ fn describe_time(time: EventTime) -> String {
         EventTime::Planned(NodeTiming::NextApply) => "next apply",
         EventTime::Planned(NodeTiming::NextReconciliation) => "next reconciliation",
         EventTime::Planned(NodeTiming::MaintenanceWindow) => "next window",
+        EventTime::Scheduled(None) => "on a schedule",
+        EventTime::Scheduled(Some(first)) => return format!("from {}", first.date()),
+        EventTime::OnceConfirmed => "once confirmed",
         EventTime::After(date) => return format!("after {}", date.date()),
     })
 }
@@ -114,6 +117,7 @@ fn describe_event(event: TimelineEvent<'_>) -> Vec<String> {
     let update = match event.kind {
         EventKind::Update(update) => update,
         EventKind::DeleteShoot => return vec![format!("deletes the cluster, with {replaced}")],
+        EventKind::Hibernate => return vec![format!("hibernates, which removes {replaced}")],
         EventKind::RemoveNodes => return vec![format!("removes {replaced}")],
         EventKind::ReplaceNodes => return vec![format!("replaces {replaced}")],
         EventKind::UpdateNodesInPlace => return vec![format!("updates {in_place} in place")],
@@ -169,8 +173,8 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
     let mut clauses = Vec::new();
     for (time, events) in &group_by_key(updates.map(|event| (event.time, event))) {
         let when = match time {
-            EventTime::After(_) => describe_time(*time),
             EventTime::Planned(_) => "in the next window".to_owned(),
+            later => describe_time(*later),
         };
         let shoots = || events.iter().flat_map(|event| &event.scope.shoots);
         let drained = shoots().filter(|(_, nodes)| nodes.is_drained());
@@ -204,13 +208,14 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
 #[schemars(rename = "TimelineEvent")]
 pub(crate) struct EventJson {
     /// When it happens.
-    #[schemars(extend("enum" = ["immediate", "nextApply", "nextReconciliation", "nextWindow", "afterDate"]))]
+    #[schemars(extend("enum" = ["immediate", "nextApply", "nextReconciliation", "nextWindow", "scheduled", "onceConfirmed", "afterDate"]))]
     when: &'static str,
-    /// For `afterDate`, the lifecycle date after which the first maintenance window does it.
+    /// For `afterDate`, the lifecycle date after which the first maintenance window does it. For
+    /// `scheduled`, the first time.
     #[serde(skip_serializing_if = "Option::is_none")]
     date: Option<String>,
     /// What happens.
-    #[schemars(extend("enum" = ["deleteShoot", "removeNodes", "replaceNodes", "updateNodesInPlace", "mayReplaceNodes", "update", "restartKubelet"]))]
+    #[schemars(extend("enum" = ["deleteShoot", "hibernate", "removeNodes", "replaceNodes", "updateNodesInPlace", "mayReplaceNodes", "update", "restartKubelet"]))]
     action: &'static str,
     /// For `update`, the versions.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -261,6 +266,8 @@ impl EventJson {
             EventTime::Planned(NodeTiming::NextApply) => ("nextApply", None),
             EventTime::Planned(NodeTiming::NextReconciliation) => ("nextReconciliation", None),
             EventTime::Planned(NodeTiming::MaintenanceWindow) => ("nextWindow", None),
+            EventTime::Scheduled(first) => ("scheduled", first.map(|time| time.to_string())),
+            EventTime::OnceConfirmed => ("onceConfirmed", None),
             EventTime::After(date) => ("afterDate", Some(date.to_string())),
         };
         Self {
@@ -268,6 +275,7 @@ impl EventJson {
             date,
             action: match event.kind {
                 EventKind::DeleteShoot => "deleteShoot",
+                EventKind::Hibernate => "hibernate",
                 EventKind::RemoveNodes => "removeNodes",
                 EventKind::ReplaceNodes => "replaceNodes",
                 EventKind::UpdateNodesInPlace => "updateNodesInPlace",
