@@ -32,6 +32,7 @@ pub(crate) enum CoverageQuestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CoverageGap {
     UnreadFile,
+    UnreadDocument,
     AmbiguousObject,
     UnrenderedEdit,
     MissingProfile,
@@ -61,7 +62,9 @@ impl CoverageGap {
 
     pub(crate) fn question(self) -> CoverageQuestion {
         match self {
-            Self::UnreadFile | Self::UnrenderedEdit => CoverageQuestion::EditsRendered,
+            Self::UnreadFile | Self::UnreadDocument | Self::UnrenderedEdit => {
+                CoverageQuestion::EditsRendered
+            }
             Self::MissingProfile | Self::UndeterminedValue | Self::UnanalyzedField => {
                 CoverageQuestion::FieldsAnalyzed
             }

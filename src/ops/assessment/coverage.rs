@@ -101,9 +101,13 @@ fn classify_finding(finding: &Finding, sources: &Sources) -> (CoverageGap, Strin
         None if rules::role(finding.rule) == Some(RuleRole::Unchecked) => {
             CoverageGap::MissingProfile
         }
-        None => CoverageGap::UnreadFile,
+        None if finding.rule.starts_with("input/") => CoverageGap::UnreadFile,
+        None => CoverageGap::UnreadDocument,
     };
-    let is_about_file = matches!(kind, CoverageGap::UnreadFile | CoverageGap::UnrenderedEdit);
+    let is_about_file = matches!(
+        kind,
+        CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit
+    );
     if is_about_file || finding.subject.kind.is_none() {
         return (kind, sources.get(finding.place.file).name().to_owned());
     }

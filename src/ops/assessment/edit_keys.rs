@@ -214,6 +214,14 @@ impl EditKey {
         }
     }
 
+    /// The message of a finding.
+    pub(crate) fn message(&self) -> Option<&str> {
+        match self {
+            Self::Finding { message, .. } => Some(message),
+            _ => None,
+        }
+    }
+
     /// Equal for the findings about one mistake whose messages name different things.
     pub(crate) fn mistake(&self) -> Option<(&'static str, String)> {
         match self {

@@ -661,18 +661,18 @@ fn unknown_verdicts_give_the_right_reason() {
     for (name, message, not) in [
         (
             "a version goes with all Shoots",
-            "the removed Shoots may still exist",
+            "must be deleted first",
             "input has no Shoots",
         ),
         (
             "no pairs",
-            "several objects have the same name",
+            "there are several definitions of",
             "could not be read",
         ),
         (
             "no Shoots in either landscape",
-            "the input has no Shoots for the profile",
-            "may still exist",
+            "the input has no Shoots for",
+            "must be deleted first",
         ),
     ] {
         let (_, old, new) = cases.iter().find(|(case, ..)| *case == name).unwrap();

@@ -42,7 +42,7 @@ impl CheckReport {
         if status == ReportStatus::Passed && self.summary.changed_objects == 0 && !self.expand {
             entries.retain(|entry| entry.section != Category::Existing);
             if let count @ 1.. = self.summary.count(Category::Existing) {
-                let errors = pluralize(count, "existing error");
+                let errors = pluralize(count, "existing problem");
                 report.summary += &format!("; {errors} (use --expand)");
             }
         }

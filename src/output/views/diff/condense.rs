@@ -4,7 +4,6 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::entry::AFFECTS;
 use super::merge::is_problem;
-use super::messages::name_list;
 use super::siblings::{MAX_UNGROUPED, collect_distinct};
 use super::{EntryMarker, ReportEntry};
 use crate::analysis::messages::{group_by_key, pluralize};
@@ -105,19 +104,25 @@ fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
             let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
             let text = format!(
                 "{} in {first} and {others} (use --expand)",
-                pluralize(count, "error")
+                pluralize(count, "problem")
             );
             entries.push(ReportEntry::new(section, "", text));
             continue;
         }
         entries.extend(objects.into_iter().map(|(object, problems)| {
-            let keys = problems.iter().filter_map(|problem| problem.edits.first());
-            let rules = collect_distinct(keys.filter_map(EditKey::rule));
-            let text = match (object.as_str(), rules.as_slice()) {
-                ("", _) => problems[0].text.clone(),
-                (_, []) => format!("{object}: {}", problems[0].text),
-                (_, rules) => format!("{object}: {}", name_list(rules, "rule", false)),
-            };
+            let first = &problems[0];
+            let mut text = first
+                .edits
+                .first()
+                .and_then(EditKey::message)
+                .unwrap_or(&first.text)
+                .to_owned();
+            if !object.is_empty() {
+                text = format!("{object}: {text}");
+            }
+            if problems.len() > 1 {
+                text += &format!(", and {}", pluralize(problems.len() - 1, "other problem"));
+            }
             ReportEntry {
                 location: problems[0].location.clone(),
                 ..ReportEntry::new(section, "", text)

@@ -71,9 +71,10 @@ pub(crate) fn describe_gaps(
 /// The noun for the subjects of a gap.
 fn name_kind(kind: CoverageGap) -> &'static str {
     match kind {
-        CoverageGap::UnreadFile | CoverageGap::UnrenderedEdit | CoverageGap::ChangedPolicy => {
-            "file"
-        }
+        CoverageGap::UnreadFile
+        | CoverageGap::UnreadDocument
+        | CoverageGap::UnrenderedEdit
+        | CoverageGap::ChangedPolicy => "file",
         CoverageGap::AmbiguousObject
         | CoverageGap::MissingProfile
         | CoverageGap::UndeterminedValue
@@ -89,6 +90,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
 fn describe_gap(kind: CoverageGap, subject: &str) -> String {
     match kind {
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
+        CoverageGap::UnreadDocument => format!("part of {subject} could not be read"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),

@@ -11,6 +11,7 @@ use super::{
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
@@ -159,7 +160,9 @@ pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> V
 /// Whether a finding concerns a whole file or the repository. It then has no position and no
 /// landscape, and its message names its subject.
 fn is_about_repository(finding: &Finding) -> bool {
-    finding.rule.starts_with("input/")
+    let is_about_object =
+        finding.subject.kind.is_some() && CoverageGap::from_code(finding.rule).is_some();
+    finding.rule.starts_with("input/") && !is_about_object
         || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }
 

@@ -80,7 +80,7 @@ impl Category {
             Self::Accepted => "Accepted risks",
             Self::Nodes => "Nodes",
             Self::Warning => "New warnings",
-            Self::Existing => "Existing errors, which do not fail the check",
+            Self::Existing => "Existing problems, which do not fail the check",
             Self::Advice => "Before you apply",
             Self::Unanalyzed => "Changed fields whose effect is not analyzed",
             Self::Routine => "Changes",

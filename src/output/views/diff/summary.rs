@@ -148,7 +148,9 @@ fn unknown_reasons(summary: &Summary) -> Vec<String> {
     }
     let mut reasons = describe_gaps(summary, |gap| gap.kind != CoverageGap::UnanalyzedField);
     let mut kinds = summary.gaps().iter().map(|gap| gap.kind);
-    if summary.has_unread_input && !kinds.any(|kind| kind == CoverageGap::UnreadFile) {
+    if summary.has_unread_input
+        && !kinds.any(|kind| matches!(kind, CoverageGap::UnreadFile | CoverageGap::UnreadDocument))
+    {
         reasons.insert(0, "part of the input could not be read".to_owned());
     }
     reasons

@@ -164,7 +164,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
             .stdout
-            .split_once("because 1 document could not be read")
+            .split_once("because part of new.yaml could not be read")
             .is_some_and(|(_, rest)| rest.contains("1 object changed"))
     );
     // An object with an unreadable name may match any unpaired object. Paired objects are still
