@@ -2,25 +2,14 @@
 
 use std::cell::Cell;
 
+use super::new_updates::ForecastDifference;
 use super::regressions::ForecastComparison;
-use super::{
-    ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, Regression, ScheduledUpdate,
-    UpdateChange,
-};
+use super::{ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, UpdateChange};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::shoot::Shoot;
 use crate::gardener::maintenance::{
     Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
 };
-
-/// How a change alters the forecast of a Shoot.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ForecastDifference<'a> {
-    /// The ways in which the Shoot is worse off.
-    pub regressions: Vec<Regression<'a>>,
-    /// The updates that only the new revision has.
-    pub updates: Vec<ScheduledUpdate<'a>>,
-}
 
 /// Compares the forecasts of a Shoot. Each array holds the old and the new revision.
 ///

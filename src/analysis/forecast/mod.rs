@@ -33,14 +33,12 @@ use images::{SelectedImage, SelectionKey};
 use steps::UpdateStep;
 
 pub(crate) use admission::{UpdateSimulator, build_image_lookup};
-pub(crate) use comparison::{
-    ForecastDifference, compare_forecasts, find_update_changes, is_unaffected,
-};
+pub(crate) use comparison::{compare_forecasts, find_update_changes, is_unaffected};
 pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use harm::{Harm, Regression, VersionMove};
 pub(crate) use images::{ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities};
-pub(crate) use new_updates::ScheduledUpdate;
+pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
 pub(crate) use steps::Component;
 pub(crate) use windows::{ForecastWindow, plan_for_lint};

@@ -8,6 +8,15 @@ use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, UpdateCause};
 use crate::gardener::shoot::ImageVersion;
 
+/// How a change alters the forecast of a Shoot.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ForecastDifference<'a> {
+    /// The ways in which the Shoot is worse off.
+    pub regressions: Vec<Regression<'a>>,
+    /// The updates that only the new revision has.
+    pub updates: Vec<ScheduledUpdate<'a>>,
+}
+
 /// What consecutive windows do to one version of a Shoot.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ScheduledUpdate<'a> {
@@ -71,11 +80,16 @@ impl<'a> Forecast<'a> {
 }
 
 impl<'a> ForecastComparison<'_, 'a> {
+    pub(super) fn find_difference(mut self) -> ForecastDifference<'a> {
+        let regressions = self.find_regressions();
+        ForecastDifference {
+            updates: self.find_new_updates(&regressions),
+            regressions,
+        }
+    }
+
     /// Every forced upgrade among `regressions` is included.
-    pub(super) fn find_new_updates(
-        &self,
-        regressions: &[Regression<'a>],
-    ) -> Vec<ScheduledUpdate<'a>> {
+    fn find_new_updates(&self, regressions: &[Regression<'a>]) -> Vec<ScheduledUpdate<'a>> {
         let is_regression = |update: ScheduledUpdate<'a>| {
             regressions.iter().any(|regression| {
                 matches!(

@@ -5,7 +5,7 @@
 use super::harm::{Harm, Regression, VersionMove, describe_step};
 use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
-use super::{Forecast, ForecastDifference, Forecaster};
+use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
 use crate::gardener::shoot::{Rejection, RejectionCause, TypeName};
@@ -35,7 +35,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         }
     }
 
-    pub(crate) fn find_difference(mut self) -> ForecastDifference<'a> {
+    pub(super) fn find_regressions(&mut self) -> Vec<Regression<'a>> {
         self.compare_admission();
         self.compare_rejected_windows();
         self.compare_blocked_images();
@@ -66,10 +66,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 }
             }
         }
-        ForecastDifference {
-            updates: self.find_new_updates(&self.regressions),
-            regressions: self.regressions,
-        }
+        std::mem::take(&mut self.regressions)
     }
 
     fn add(&mut self, pool: Option<usize>, date: Option<Time>, harm: Harm<'a>) {

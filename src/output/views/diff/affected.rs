@@ -1,11 +1,9 @@
 //! Lists the Shoots that an entry affects.
 
-use super::ReportEntry;
 use super::messages::{MAX_NAMES, list_shoots};
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
 use crate::base::source::Sources;
-use crate::ops::assessment::Category;
 
 /// The number of Shoots that are named as examples of a long list.
 const EXAMPLES: usize = 2;
@@ -51,48 +49,44 @@ impl AffectedShoot {
     }
 }
 
-impl ReportEntry {
-    /// Whether the details name only some of the affected Shoots.
-    pub(crate) fn abbreviates_shoots(&self) -> bool {
-        self.affected.len() > MAX_NAMES
+/// Names few Shoots. Many are counted by landscape.
+pub(super) fn describe_shoots(
+    shoots: &[AffectedShoot],
+    has_examples: bool,
+    expand: bool,
+) -> Option<String> {
+    if expand || shoots.len() <= MAX_NAMES {
+        let names: Vec<_> = shoots.iter().map(|shoot| shoot.describe(expand)).collect();
+        return (!names.is_empty()).then(|| names.join(", "));
     }
-
-    /// Names few Shoots. Many are counted by landscape, with examples if the entry is a problem.
-    pub(super) fn describe_affected(&self, expand: bool) -> Option<String> {
-        let shoots = &self.affected;
-        if expand || !self.abbreviates_shoots() {
-            let names: Vec<_> = shoots.iter().map(|shoot| shoot.describe(expand)).collect();
-            return (!names.is_empty()).then(|| names.join(", "));
-        }
-        let landscapes = group_by_key(shoots.iter().map(|shoot| (&shoot.landscape, ())));
-        let counts = landscapes
+    let landscapes = group_by_key(shoots.iter().map(|shoot| (&shoot.landscape, ())));
+    let counts = landscapes
+        .iter()
+        .enumerate()
+        .map(|(index, (name, shoots))| {
+            let count = match index {
+                0 => pluralize(shoots.len(), "Shoot"),
+                _ => shoots.len().to_string(),
+            };
+            match name {
+                Some(name) => format!("{count} in {name}"),
+                None => count,
+            }
+        });
+    let mut text = join_with_and(&counts.collect::<Vec<_>>());
+    let pools: usize = shoots.iter().map(|shoot| shoot.pools.len()).sum();
+    if landscapes.len() == 1
+        && pools > shoots.len()
+        && shoots.iter().all(|shoot| !shoot.pools.is_empty())
+    {
+        text = format!("{} in {text}", pluralize(pools, "worker pool"));
+    }
+    if has_examples {
+        let examples = shoots
             .iter()
-            .enumerate()
-            .map(|(index, (name, shoots))| {
-                let count = match index {
-                    0 => pluralize(shoots.len(), "Shoot"),
-                    _ => shoots.len().to_string(),
-                };
-                match name {
-                    Some(name) => format!("{count} in {name}"),
-                    None => count,
-                }
-            });
-        let mut text = join_with_and(&counts.collect::<Vec<_>>());
-        let pools: usize = shoots.iter().map(|shoot| shoot.pools.len()).sum();
-        if landscapes.len() == 1
-            && pools > shoots.len()
-            && shoots.iter().all(|shoot| !shoot.pools.is_empty())
-        {
-            text = format!("{} in {text}", pluralize(pools, "worker pool"));
-        }
-        if self.section != Category::Routine {
-            let examples = shoots
-                .iter()
-                .take(EXAMPLES)
-                .map(|shoot| shoot.name.as_str());
-            text += &format!(" ({}, …)", examples.collect::<Vec<_>>().join(", "));
-        }
-        Some(text)
+            .take(EXAMPLES)
+            .map(|shoot| shoot.name.as_str());
+        text += &format!(" ({}, …)", examples.collect::<Vec<_>>().join(", "));
     }
+    Some(text)
 }

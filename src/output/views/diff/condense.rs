@@ -3,7 +3,6 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::entry::AFFECTS;
-use super::merge::is_problem;
 use super::siblings::{MAX_UNGROUPED, collect_distinct};
 use super::{EntryMarker, ReportEntry};
 use crate::analysis::messages::{group_by_key, pluralize};
@@ -57,7 +56,7 @@ fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
 
 /// Leaves out the edits that a problem names.
 fn drop_named_edits(entries: &mut Vec<ReportEntry>) {
-    let problems = entries.iter().filter(|entry| is_problem(entry));
+    let problems = entries.iter().filter(|entry| entry.is_problem());
     let named: BTreeSet<EditKey> = problems
         .flat_map(|entry| &entry.edits)
         .filter_map(EditKey::named_edit)

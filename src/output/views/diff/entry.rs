@@ -1,7 +1,7 @@
 //! One entry of the report.
 
 use super::EntryMarker;
-use super::affected::AffectedShoot;
+use super::affected::{AffectedShoot, describe_shoots};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
@@ -158,6 +158,23 @@ impl ReportEntry {
     ) {
         self.affected = AffectedShoot::list(pools, sources);
         self.add_detail(AFFECTS, self.describe_affected(expand));
+    }
+
+    /// Whether the details name only some of the affected Shoots.
+    pub(crate) fn abbreviates_shoots(&self) -> bool {
+        self.affected.len() > MAX_NAMES
+    }
+
+    pub(super) fn describe_affected(&self, expand: bool) -> Option<String> {
+        describe_shoots(&self.affected, self.section != Category::Routine, expand)
+    }
+
+    /// Whether it is an error or a risk.
+    pub(super) fn is_problem(&self) -> bool {
+        matches!(
+            self.section,
+            Category::Error | Category::Risk | Category::Accepted
+        )
     }
 
     pub(super) fn add_regions(&mut self, regions: Vec<String>, expand: bool) {

@@ -9,7 +9,7 @@ use super::messages::{MAX_NAMES, name_list};
 use super::siblings::collect_distinct;
 use super::{EntryDetail, ReportEntry};
 use crate::analysis::messages::{group_by_key, join_with_and};
-use crate::ops::assessment::{Category, Timeline};
+use crate::ops::assessment::Timeline;
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
@@ -34,13 +34,6 @@ pub(crate) fn merge_entries(
         true => entries.collect(),
         false => condense_entries(entries.collect(), timeline),
     }
-}
-
-pub(super) fn is_problem(entry: &ReportEntry) -> bool {
-    matches!(
-        entry.section,
-        Category::Error | Category::Risk | Category::Accepted
-    )
 }
 
 /// `entries` is not empty.
@@ -150,7 +143,9 @@ fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
         (entry.landscape.as_deref().filter(|_| is_named), entry)
     });
     // The Shoots of a problem already say in which landscapes it matters.
-    let all_objects = is_problem(&entries[0]).then(|| describe_objects(&Vec::from_iter(entries)));
+    let all_objects = entries[0]
+        .is_problem()
+        .then(|| describe_objects(&Vec::from_iter(entries)));
     let by_objects = group_by_key(by_landscape)
         .into_iter()
         .map(|(landscape, entries)| {
