@@ -72,7 +72,11 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
                 None => " in the next maintenance window",
                 Some(_) => "",
             };
-            format!("forced upgrade of {}{time}", describe_update(*update))
+            let target = update.to.map_or(", which has no target", |_| "");
+            format!(
+                "forced upgrade of {}{time}{target}",
+                describe_update(*update)
+            )
         }
         Harm::VariantChanged(update) => format!(
             "maintenance will update {}, a variant for other hardware",

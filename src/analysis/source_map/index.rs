@@ -271,7 +271,7 @@ impl IndexBuilder<'_> {
                     let name = name.and_then(|name| self.read_label(tree, name.value));
                     self.within(ScopeKind::Key, Some(label), |builder| {
                         builder.within(ScopeKind::Named, name, |builder| {
-                            builder.add_node(tree, value)
+                            builder.add_node(tree, value);
                         });
                     });
                     self.key = outer;

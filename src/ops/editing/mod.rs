@@ -35,6 +35,7 @@ impl EditedFiles {
         let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
         for (id, text) in texts {
             let file = sources.add(original.get(id).with_text(text));
+            sources.record_change(Some(id), Some(file));
             copies.insert(id, InputFile { file, fault: None });
         }
         Self { sources, copies }

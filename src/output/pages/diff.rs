@@ -98,9 +98,11 @@ pub(crate) fn render_diff_page(
         sections.push(PageSection::new("combinations", heading, body));
     }
     sections.extend(calendar_sections(calendars, quiet));
-    if !quiet && report.closing_lines().next().is_some() {
-        let body = html! { @for line in report.closing_lines() { p { (render_message(line)) } } };
-        sections.push(PageSection::new("totals", "Totals", body).unlisted());
+    let closing = report.closing_lines().chain([&report.hint]);
+    let closing: Vec<&String> = closing.filter(|line| !line.is_empty()).collect();
+    if !quiet && !closing.is_empty() {
+        let body = html! { @for line in closing { p { (render_message(line)) } } };
+        sections.push(PageSection::new("totals", "Summary", body).unlisted());
     }
     render_page(&report.title, &compared.subtitle(), None, &sections, data)
 }
@@ -162,7 +164,6 @@ fn verdict_banner(report: &ChangeReport) -> Markup {
         p.verdict.(status_class(report.status)) {
             b { (report.status.symbol()) } " " (render_message(&report.headline))
         }
-        @if !report.hint.is_empty() { p { (render_message(&report.hint)) } }
     }
 }
 

@@ -955,7 +955,7 @@ fn inherited_changes_are_not_called_parent_changes() {
     let side = |profile: &str| dev(profile, &[("dev/shoots/web.yaml", &shoot)]);
     for output in reports(&Change::new(&side(PROFILE), &side(&added())), &[]) {
         assert!(
-            output.contains("maintenance will update Shoots from Kubernetes version 1.33.1"),
+            output.contains("Kubernetes 1.33.1 → 1.33.2 (automatic)"),
             "{output}"
         );
         assert!(!output.contains("parent profile"), "{output}");

@@ -531,11 +531,8 @@ fn a_shoot_that_loses_all_pools_fails_in_the_mutator_only_with_a_reference() {
     for (object, wanted) in [
         (empty.clone(), vec![]),
         (ssh(&empty), vec![forbidden, settings]),
-        (without(&empty), vec![forbidden, required, required]),
-        (
-            ssh(&without(&empty)),
-            vec![forbidden, settings, required, required],
-        ),
+        (without(&empty), vec![forbidden, required]),
+        (ssh(&without(&empty)), vec![forbidden, settings, required]),
     ] {
         let mut findings = lint(&[LEGACY], Some(&stored), &object, &[]);
         // The binding and the network type are forbidden too, which is tested elsewhere.

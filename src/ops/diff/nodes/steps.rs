@@ -123,7 +123,7 @@ impl<'a> NodePlan<'a> {
         for shoot in shoots {
             match &shoot.event {
                 ShootEvent::StaysHibernated if shoot.hibernations.is_empty() => {
-                    steps.push(NodeStep::Hibernated(shoot))
+                    steps.push(NodeStep::Hibernated(shoot));
                 }
                 ShootEvent::Updated { renamed_pools } => {
                     add_renames(shoot, renamed_pools, &mut risks);

@@ -11,6 +11,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::ops::assessment::{Category, EditKey};
+use crate::ops::diff::ComparedObject;
 
 /// The label of the line that stands for [`ReportEntry::affected`].
 pub(super) const AFFECTS: &str = "affects";
@@ -68,6 +69,11 @@ impl EntrySubject {
             kind: item.object.kind.as_str().to_owned(),
             name: item.object.qualified(),
         }
+    }
+
+    /// Returns `None` if another object has the same name, so that only a file tells them apart.
+    pub(super) fn if_unique(object: ComparedObject<'_>) -> Option<Self> {
+        (!object.has_namesake).then(|| Self::new(object.item))
     }
 
     pub(super) fn is_shoot(&self) -> bool {
@@ -166,7 +172,7 @@ impl ReportEntry {
     }
 
     pub(super) fn describe_affected(&self, expand: bool) -> Option<String> {
-        describe_shoots(&self.affected, self.section != Category::Routine, expand)
+        describe_shoots(&self.affected, self.is_problem(), expand)
     }
 
     /// Whether it is an error or a risk.

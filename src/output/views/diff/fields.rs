@@ -24,7 +24,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             Some(ReportEntry {
                 location: context.location(Some(field.place)),
                 edits: vec![EditKey::for_field(field)],
-                subject: Some(EntrySubject::new(object.item)),
+                subject: EntrySubject::if_unique(object),
                 ..ReportEntry::new(item.category, &title, describe_field(field))
             })
         }

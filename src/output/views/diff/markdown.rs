@@ -13,7 +13,7 @@ pub const LIMIT: usize = COMMENT_LIMIT;
 const SECTION_OVERHEAD: usize = 300;
 /// More routine edits than this are collapsed.
 const MAX_VISIBLE_EDITS: usize = 15;
-const EDIT_TABLE_HEADER: &str = "| Edit | Location |\n| --- | --- |\n";
+const EDIT_TABLE_HEADER: &str = "\n| Edit | Where |\n| --- | --- |\n";
 
 impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
@@ -53,17 +53,20 @@ impl ChangeReport {
         if timeline.rows.is_empty() {
             return String::new();
         }
-        let header: Vec<String> = timeline.header().map(escape_comment_cell).collect();
-        let alignment = " --: |".repeat(timeline.shoot_columns.len());
+        // A column for each landscape would not fit a phone.
+        let heading = match &timeline.shoot_columns[..] {
+            [heading] => escape_comment_cell(heading),
+            _ => "Shoots".to_owned(),
+        };
         let mut out = format!(
-            "\n#### {}\n\n| {} |\n| --- | --- |{alignment}\n",
-            timeline.heading(),
-            header.join(" | ")
+            "\n#### Timeline\n\n| When | What happens | {heading} |\n| --- | --- | --- |\n"
         );
         for (index, row) in timeline.rows.iter().enumerate() {
-            let mut cells = vec![escape_comment_cell(&row.when), join_lines(&row.lines)];
-            cells.extend(row.shoots.iter().map(|text| escape_comment_cell(text)));
-            let line = format!("| {} |\n", cells.join(" | "));
+            let (when, what) = (escape_comment_cell(&row.when), join_lines(&row.lines));
+            let line = format!(
+                "| {when} | {what} | {} |\n",
+                join_lines(&row.shoots_by_landscape)
+            );
             if out.len() + line.len() > budget {
                 return out + &self.note_omitted(timeline.rows.len() - index);
             }
@@ -84,7 +87,11 @@ impl ChangeReport {
         budget: usize,
     ) -> String {
         let (shown, omitted) = entries.split_at(count_within(entries, budget));
-        let mut body = String::new();
+        let mut body = String::from(if is_table(section) {
+            EDIT_TABLE_HEADER
+        } else {
+            ""
+        });
         for (object, entries) in ReportEntry::group_by_object(shown) {
             body += &object_heading(section, object);
             body.extend(entries.into_iter().map(format_entry));
@@ -126,14 +133,10 @@ fn is_table(section: Category) -> bool {
 }
 
 fn object_heading(section: Category, object: &str) -> String {
-    let header = if is_table(section) {
-        EDIT_TABLE_HEADER
-    } else {
-        ""
-    };
     match object {
-        "" => format!("\n{header}"),
-        object => format!("\n**{}**\n\n{header}", escape(object)),
+        _ if is_table(section) => String::new(),
+        "" => "\n".to_owned(),
+        object => format!("\n**{}**\n\n", escape(object)),
     }
 }
 
@@ -146,8 +149,9 @@ fn format_entry(entry: &ReportEntry) -> String {
     if is_table(entry.section) {
         let mut lines = entry.detail_lines();
         lines.insert(0, entry.text.clone());
-        let location = escape_comment_cell(&entry.describe_location());
-        return format!("| {} | {location} |\n", join_lines(&lines));
+        let mut places = vec![entry.describe_location(), entry.object.clone()];
+        places.retain(|place| !place.is_empty());
+        return format!("| {} | {} |\n", join_lines(&lines), join_lines(&places));
     }
     let icon = match entry.marker {
         EntryMarker::Failure => "❌ ",

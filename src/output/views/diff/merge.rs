@@ -9,7 +9,9 @@ use super::messages::{MAX_NAMES, name_list};
 use super::siblings::collect_distinct;
 use super::{EntryDetail, ReportEntry};
 use crate::analysis::messages::{group_by_key, join_with_and};
-use crate::ops::assessment::Timeline;
+use crate::base::model::natural::compare_naturally;
+use crate::base::sort::StableSort as _;
+use crate::ops::assessment::{Category, Timeline};
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
@@ -25,7 +27,8 @@ pub(crate) fn merge_entries(
     expand: bool,
 ) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let position = (expand || entry.edits.is_empty()).then_some(index);
+        let has_name = entry.subject.is_some() || entry.object.is_empty();
+        let position = (expand || entry.edits.is_empty() || !has_name).then_some(index);
         ((entry.section, entry.edits.clone(), position), entry)
     });
     let groups = group_by_key(keyed).into_iter();
@@ -142,9 +145,8 @@ fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
         let is_named = landscapes.len() > 1 && !entry.is_about_file;
         (entry.landscape.as_deref().filter(|_| is_named), entry)
     });
-    // The Shoots of a problem already say in which landscapes it matters.
-    let all_objects = entries[0]
-        .is_problem()
+    // The affected Shoots already say in which landscapes it matters.
+    let all_objects = (entries[0].is_problem() || entries[0].section == Category::Nodes)
         .then(|| describe_objects(&Vec::from_iter(entries)));
     let by_objects = group_by_key(by_landscape)
         .into_iter()
@@ -177,7 +179,8 @@ fn describe_objects(entries: &[&ReportEntry]) -> String {
     if let [heading] = headings[..] {
         return heading.clone();
     }
-    let subjects = collect_distinct(entries.iter().filter_map(|entry| entry.subject.as_ref()));
+    let mut subjects = collect_distinct(entries.iter().filter_map(|entry| entry.subject.as_ref()));
+    subjects.stable_sort_by(|first, second| compare_naturally(&first.name, &second.name));
     let subjects = subjects.into_iter();
     let kinds = group_by_key(subjects.map(|EntrySubject { kind, name }| (kind, name)));
     let kinds = kinds.iter().map(|(kind, names)| match names.len() {

@@ -94,7 +94,7 @@ fn describe_risks<'a>(
     let title = object_title(&object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
     entry.edits = collect_distinct(risks.iter().map(|risk| EditKey::for_risk(risk)));
-    entry.subject = Some(EntrySubject::new(object.item));
+    entry.subject = EntrySubject::if_unique(object);
     let Some(&first) = effects.first() else {
         return entry;
     };

@@ -119,7 +119,7 @@ pub(super) fn describe_changes<'a>(
             .iter()
             .map(|change| EditKey::for_change(object, change))
             .collect(),
-        subject: Some(EntrySubject::new(object.item)),
+        subject: EntrySubject::if_unique(object),
         ..ReportEntry::new(category, title, description.text())
     };
     if category == Category::Routine {

@@ -29,7 +29,10 @@ pub(crate) struct TimelineRow {
     pub when: String,
     /// What happens, and then what that means for the nodes.
     pub lines: Vec<String>,
+    /// One cell for each of the last columns.
     pub shoots: Vec<String>,
+    /// The same as the lines of one cell.
+    pub shoots_by_landscape: Vec<String>,
     /// Every Shoot, for the formats that can collapse a list.
     pub names: Vec<String>,
 }
@@ -46,19 +49,28 @@ impl TimelineTable {
         };
         let is_affected = |name: &&String| events.iter().any(|event| count_in(event, name) > 0);
         let affected: Vec<&String> = landscapes.iter().filter(is_affected).collect();
-        let count_shoots = |event: &TimelineEvent<'_>| -> Vec<String> {
-            let counts = affected.iter().map(|name| (name, count_in(event, name)));
-            match affected.len() {
-                0 | 1 => vec![match event.scope.shoots.keys().collect::<Vec<_>>()[..] {
+        let list_counts = |event: &TimelineEvent<'_>| -> Vec<String> {
+            if affected.len() < 2 {
+                return vec![match event.scope.shoots.keys().collect::<Vec<_>>()[..] {
                     [shoot] => shoot.name.clone(),
                     ref shoots => shoots.len().to_string(),
-                }],
-                2..=MAX_LANDSCAPE_COLUMNS => counts.map(|(_, count)| count.to_string()).collect(),
-                _ => {
-                    let counts = counts.filter(|(_, count)| *count > 0);
-                    let counts = counts.map(|(name, count)| format!("{count} in {name}"));
-                    vec![counts.collect::<Vec<_>>().join(", ")]
+                }];
+            }
+            let counts = affected.iter().map(|name| (name, count_in(event, name)));
+            let counts = counts.filter(|(_, count)| *count > 0);
+            counts
+                .map(|(name, count)| format!("{count} in {name}"))
+                .collect()
+        };
+        let count_shoots = |event: &TimelineEvent<'_>| -> Vec<String> {
+            match affected.len() {
+                2..=MAX_LANDSCAPE_COLUMNS => {
+                    let counts = affected
+                        .iter()
+                        .map(|name| count_in(event, name).to_string());
+                    counts.collect()
                 }
+                _ => vec![list_counts(event).join(", ")],
             }
         };
         let shoot_columns = match affected[..] {
@@ -76,6 +88,7 @@ impl TimelineTable {
             when: describe_time(event.time),
             lines: describe_event(*event),
             shoots: count_shoots(event),
+            shoots_by_landscape: list_counts(event),
             names: event.scope.shoots.keys().map(name_shoot).collect(),
         });
         Self {

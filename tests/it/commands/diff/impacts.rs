@@ -265,7 +265,7 @@ fn shoot_changes_are_reported_per_pool() {
         ),
         (Some("old.yaml"), Some("new.yaml"))
     );
-    let text = diff(SHOOT, &changed, &[("profile.yaml", PROFILE)], &[]).stdout;
+    let text = diff(SHOOT, &changed, &[("profile.yaml", PROFILE)], &["--expand"]).stdout;
     assert!(
         text.contains("~ worker pool blue: machine type: m5.large → m4.large"),
         "{text}"

@@ -161,7 +161,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
     // A long list of pools is abbreviated.
     let findings = text(PROFILE, &removed, &[("shoots.yaml", &all)], &[]);
     assert!(
-        findings.contains("affects: 5 Shoots (garden-shop/s1, garden-shop/s2, garden-shop/s3, …)"),
+        findings.contains("affects: 5 Shoots (garden-shop/s1, garden-shop/s2, …)"),
         "{findings}"
     );
 }
@@ -476,7 +476,7 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         .unwrap();
     let shown = findings
         .lines()
-        .filter(|line| line.contains("- added "))
+        .filter(|line| line.starts_with("| added "))
         .count();
     assert_eq!(left_out + shown, 3000, "{last}");
     assert!(shown > 100, "as many as there is room for: {shown}");
