@@ -11,7 +11,6 @@ use crate::gardener::nodes::{NodeRange, PoolState, is_hibernated};
 pub(crate) struct ShootUpdate<'a> {
     pub update: ScheduledUpdate<'a>,
     pub shoot: AffectedPool<'a>,
-    pub is_hibernated: bool,
     /// Empty if the update drains no nodes, or the Shoot is hibernated.
     pub drained: Vec<DrainedPool>,
 }
@@ -49,7 +48,6 @@ pub(super) fn locate_updates<'a>(
         ShootUpdate {
             update,
             shoot: AffectedPool::whole(item),
-            is_hibernated,
             drained: drained.collect(),
         }
     };

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::edit_keys::EntryName;
 use super::timeline::ShootId;
-use super::{Assessment, Category, ItemContent};
+use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::analysis::impact::AffectedPool;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
@@ -12,7 +12,11 @@ use crate::base::model::time::Time;
 
 /// The errors and risks of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Failures(BTreeMap<FailureKind, FailureScope>);
+pub(crate) struct Failures {
+    failing: BTreeMap<FailureKind, FailureScope>,
+    /// The risks that the policy accepts, unless the timeline or the node plan states them.
+    accepted: BTreeMap<FailureKind, FailureScope>,
+}
 
 /// Most important first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,52 +47,32 @@ impl FailureScope {
     pub(crate) fn first_date(&self) -> Option<Time> {
         self.dates.first().copied().flatten()
     }
+
+    fn merge(&mut self, other: Self) {
+        self.objects.extend(other.objects);
+        self.entries.extend(other.entries);
+        self.shoots.extend(other.shoots);
+        self.dates.extend(other.dates);
+    }
 }
 
 impl Failures {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let mut failures = Self::default();
-        let landscape = assessment.policy.landscape;
-        let mut add = |kind, pools: &[AffectedPool<'_>], object: Option<(String, String)>, date| {
-            let scope = failures.0.entry(kind).or_default();
-            let shoots = pools.iter().map(|pool| ShootId::new(landscape, pool));
-            scope.shoots.extend(shoots);
-            scope.objects.extend(object);
-            scope.dates.insert(date);
-        };
-        for item in assessment.items.iter().filter(|item| item.fails) {
-            match &item.content {
-                ItemContent::Finding(error) if item.category == Category::Error => {
-                    let (kind, users) = classify_error(assessment, error);
-                    let subject = &error.subject;
-                    let object = subject.kind.as_ref();
-                    let object = object.map(|kind| (kind.clone(), subject.qualified()));
-                    add(kind, users, object, None);
+        for item in &assessment.items {
+            let consequences = match &item.content {
+                _ if item.fails => &mut failures.failing,
+                _ if item.category != Category::Accepted => continue,
+                ItemContent::Risk(risk) if !risk.is_scheduled() && !risk.pools.is_empty() => {
+                    &mut failures.accepted
                 }
-                ItemContent::Change(object, change) if item.category == Category::Error => {
-                    let object = &object.item.object;
-                    let name = (object.kind.as_str().to_owned(), object.qualified());
-                    add(FailureKind::DeletedInUse, &change.pools, Some(name), None);
+                ItemContent::NodeRisk(node) if !node.risk.kind().is_opt_in() => {
+                    &mut failures.accepted
                 }
-                ItemContent::Risk(risk) => {
-                    let dates = risk.effects.iter().map(|effect| effect.risk.date);
-                    let date = dates.min().flatten();
-                    add(FailureKind::Risk(risk.kind), &risk.pools, None, date);
-                }
-                ItemContent::NodeRisk(node) => {
-                    add(FailureKind::Risk(node.risk.kind()), &node.pools, None, None);
-                }
-                _ => {}
-            }
-        }
-        for item in assessment.items.iter().filter(|item| item.fails) {
-            if let ItemContent::Risk(risk) = &item.content {
-                let entries = risk
-                    .effects
-                    .iter()
-                    .filter_map(|effect| effect.risk.entries.first());
-                let scope = failures.0.entry(FailureKind::Risk(risk.kind)).or_default();
-                scope.entries.extend(entries.map(EntryName::new));
+                _ => continue,
+            };
+            if let Some((kind, scope)) = find_consequence(assessment, item) {
+                consequences.entry(kind).or_default().merge(scope);
             }
         }
         failures
@@ -96,18 +80,61 @@ impl Failures {
 
     /// Adds the failures of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
-        for (kind, added) in other.0 {
-            let scope = self.0.entry(kind).or_default();
-            scope.objects.extend(added.objects);
-            scope.entries.extend(added.entries);
-            scope.shoots.extend(added.shoots);
-            scope.dates.extend(added.dates);
+        for (own, added) in [
+            (&mut self.failing, other.failing),
+            (&mut self.accepted, other.accepted),
+        ] {
+            for (kind, scope) in added {
+                own.entry(kind).or_default().merge(scope);
+            }
         }
     }
 
     pub(crate) fn most_important(&self) -> Option<(&FailureKind, &FailureScope)> {
-        self.0.first_key_value()
+        self.failing.first_key_value()
     }
+
+    pub(crate) fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
+        self.accepted.first_key_value()
+    }
+}
+
+fn find_consequence<'a>(
+    assessment: &Assessment<'a>,
+    item: &AssessedItem<'a>,
+) -> Option<(FailureKind, FailureScope)> {
+    let mut scope = FailureScope::default();
+    let (kind, pools) = match &item.content {
+        ItemContent::Finding(error) if item.category == Category::Error => {
+            let (kind, name) = (error.subject.kind.clone(), error.subject.qualified());
+            scope.objects.extend(kind.map(|kind| (kind, name)));
+            classify_error(assessment, error)
+        }
+        ItemContent::Change(object, change) if item.category == Category::Error => {
+            let object = &object.item.object;
+            scope
+                .objects
+                .insert((object.kind.as_str().to_owned(), object.qualified()));
+            (FailureKind::DeletedInUse, change.pools.as_slice())
+        }
+        ItemContent::Risk(risk) => {
+            for effect in &risk.effects {
+                scope.dates.insert(effect.risk.date);
+                scope
+                    .entries
+                    .extend(effect.risk.entries.first().map(EntryName::new));
+            }
+            (FailureKind::Risk(risk.kind), risk.pools.as_slice())
+        }
+        ItemContent::NodeRisk(node) => (FailureKind::Risk(node.risk.kind()), node.pools.as_slice()),
+        _ => return None,
+    };
+    let landscape = assessment.policy.landscape;
+    scope.shoots = pools
+        .iter()
+        .map(|pool| ShootId::new(landscape, pool))
+        .collect();
+    Some((kind, scope))
 }
 
 fn classify_error<'a>(

@@ -40,7 +40,7 @@ pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
-pub(crate) use timeline::{EventKind, EventTime, ShootId, Timeline, TimelineEvent};
+pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
 /// What a finding means for the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -243,7 +243,8 @@ impl<'a> Assessment<'a> {
                 }
             }
             let details = object.details;
-            if !rejected.contains(subject) {
+            // The edits of a rejected Shoot never take effect.
+            if !(object.is_shoot() && rejected.contains(subject)) {
                 for field in &details.other_edits {
                     self.add(Category::Routine, ItemContent::Field(object, field));
                 }

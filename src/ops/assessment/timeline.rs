@@ -83,7 +83,6 @@ pub(crate) struct ShootNodes {
     /// The nodes that are replaced or removed.
     pub replaced: NodeRange,
     pub updated_in_place: NodeRange,
-    pub is_hibernated: bool,
 }
 
 /// One row of the timeline.
@@ -113,6 +112,37 @@ impl ShootNodes {
         }
     }
 
+    /// The total of the updates in one window, which drains a pool once for both its Kubernetes
+    /// version and its image.
+    pub(crate) fn drained_by(events: &[TimelineEvent<'_>]) -> Self {
+        let mut shoots: BTreeMap<&ShootId, (Self, Self)> = BTreeMap::new();
+        for event in events {
+            let is_image = event
+                .update()
+                .is_some_and(|update| !update.image.is_empty());
+            for (shoot, nodes) in &event.scope.shoots {
+                let (kubernetes, images) = shoots.entry(shoot).or_default();
+                if is_image { images } else { kubernetes }.add_all(*nodes);
+            }
+        }
+        let size = |nodes: &Self| {
+            nodes
+                .replaced
+                .maximum
+                .saturating_add(nodes.updated_in_place.maximum)
+        };
+        let mut total = Self::default();
+        for (kubernetes, images) in shoots.into_values() {
+            total.add_all(std::cmp::max_by_key(kubernetes, images, size));
+        }
+        total
+    }
+
+    fn add_all(&mut self, other: Self) {
+        self.replaced += other.replaced;
+        self.updated_in_place += other.updated_in_place;
+    }
+
     pub(crate) fn is_drained(self) -> bool {
         self.replaced.maximum > 0 || self.updated_in_place.maximum > 0
     }
@@ -130,15 +160,14 @@ impl TimelineEvent<'_> {
     pub(crate) fn nodes(self) -> ShootNodes {
         let mut total = ShootNodes::default();
         for nodes in self.scope.shoots.values() {
-            total.replaced += nodes.replaced;
-            total.updated_in_place += nodes.updated_in_place;
+            total.add_all(*nodes);
         }
         total
     }
 
     /// Workloads keep running while kubelet restarts, and an automatic update is what the Shoot's
     /// owner asked for.
-    fn is_disturbing(self) -> bool {
+    pub(crate) fn is_disturbing(self) -> bool {
         match self.kind {
             EventKind::RestartKubelet => false,
             EventKind::Update(update) => update.is_forced || self.nodes().is_drained(),
@@ -163,7 +192,6 @@ impl Timeline {
             scope.from.insert(from.to_owned());
             let shoot = ShootId::new(landscape, &located.shoot);
             let nodes = scope.shoots.entry(shoot).or_default();
-            nodes.is_hibernated = located.is_hibernated;
             for pool in &located.drained {
                 nodes.add(pool.nodes, pool.is_in_place);
             }

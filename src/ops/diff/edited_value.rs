@@ -18,6 +18,13 @@ pub(crate) struct FieldEdit {
 }
 
 impl FieldEdit {
+    /// Returns the innermost list, the name of its entry, and the path within that entry.
+    pub(crate) fn split_at_entry(&self) -> Option<(&str, &str, &str)> {
+        let (entry, suffix) = self.path.rsplit_once("].")?;
+        let (list, name) = entry.rsplit_once('[')?;
+        Some((list, name, suffix))
+    }
+
     /// Whether only the order of a list changes.
     pub(crate) fn is_reordering(&self) -> bool {
         let [Some(Value::Array(old)), Some(Value::Array(new))] = &self.values else {

@@ -42,6 +42,7 @@ const PROFILE_FIELDS: FieldTable = FieldTable {
         "spec.volumeTypes",
     ],
     listed: &[
+        "metadata.labels",
         "spec.machineImages",
         "spec.machineTypes[].architecture",
         "spec.machineTypes[].capabilities",
@@ -298,7 +299,7 @@ fn has_named_entries(list: Cursor<'_>) -> bool {
 }
 
 fn entry_name(entry: Cursor<'_>) -> &str {
-    let mut names = ["name", "version", "key", "type"].into_iter();
+    let mut names = ["name", "version", "key", "type", "region"].into_iter();
     let name = names.find_map(|key| *entry.field(key).optional_string());
     name.unwrap_or_default()
 }

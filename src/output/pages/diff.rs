@@ -201,7 +201,7 @@ fn timeline_table(timeline: &TimelineTable) -> Markup {
                         tr {
                             th scope="row" { (row.when) }
                             td {
-                                @for line in &row.lines { div { (escape_line(line)) } }
+                                @for line in &row.lines() { div { (escape_line(line)) } }
                                 @if row.names.len() > 1 {
                                     (collapsed_list(&format!("{} Shoots", row.names.len()), &row.names))
                                 }

@@ -6,7 +6,7 @@ use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
-    describe_maintenance, name_shoots,
+    describe_maintenance, describe_restarts, name_shoots,
 };
 
 /// The result of a check in one or more landscapes.
@@ -59,24 +59,38 @@ impl CheckOutcome<'_> {
         if summary.count(Category::Blocker) > 0 {
             clauses.push("an existing error blocks the deployment".to_owned());
         }
+        let accepted = self.failures.most_important_accepted();
+        clauses.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
         if !effects.is_empty() {
             clauses.push(format!("the change {}", join_with_and(&effects)));
         }
         clauses.extend(describe_maintenance(&summary.timeline));
+        let separator = if clauses.is_empty() { ", but" } else { ":" };
         clauses.extend(describe_gaps(summary, |gap| {
             // The effects already say that the change may harm Shoots that are not in the input.
             !(gap.kind == CoverageGap::NoShoots && summary.may_harm_others)
         }));
-        let entries = self.entries.iter();
-        let lead = match entries
-            .filter(|entry| entry.section == Category::Accepted)
-            .count()
-        {
-            0 => lead.to_owned(),
-            count => format!("{lead} with {}", pluralize(count, "accepted risk")),
+        let counts = [
+            (Category::Accepted, "accepted risk"),
+            (Category::Warning, "new warning"),
+        ];
+        let counts = counts.into_iter().filter_map(|(section, noun)| {
+            let count = self
+                .entries
+                .iter()
+                .filter(|entry| entry.section == section)
+                .count();
+            (count > 0).then(|| pluralize(count, noun))
+        });
+        let lead = match &counts.collect::<Vec<_>>()[..] {
+            [] => lead.to_owned(),
+            counts => format!("{lead} with {}", join_with_and(counts)),
         };
         if !clauses.is_empty() {
-            return format!("{lead}: {}", clauses.join("; "));
+            return format!("{lead}{separator} {}", clauses.join("; "));
+        }
+        if let Some(restarts) = describe_restarts(&summary.timeline) {
+            return format!("{lead}: {restarts}");
         }
         let reason = match self.status() {
             ReportStatus::Passed if summary.changed_objects == 0 => {

@@ -1,9 +1,14 @@
 //! Assembles the report of `cpcap check`, with its hint and its totals.
 
+use std::collections::BTreeSet;
+
 use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::ops::assessment::{Category, Verdict};
 use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
+
+/// The hint names up to this many Shoots.
+const MAX_ACCEPTED_NAMES: usize = 3;
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
@@ -74,7 +79,7 @@ impl CheckReport {
         let source = match fleets.as_slice() {
             [fleet] => return vec![format!("Considered {}", fleet.counts)],
             _ if self.expand || fleets.is_empty() => None,
-            _ if fleets.iter().all(is_complete) => Some(", including the stored ones"),
+            _ if fleets.iter().all(is_complete) => Some(", including exported ones"),
             _ if fleets.iter().all(lacks_export) => Some(" in manifests, without an export"),
             _ => None,
         };
@@ -102,10 +107,12 @@ impl CheckReport {
         );
         let (first, _) = risks.first()?;
         let entries = risks.iter().map(|(risk, lists)| {
-            let mut shoots = lists.iter().flat_map(|shoots| shoots.iter());
-            let shoot = match shoots.next() {
-                Some(shoot) if shoots.all(|other| other == shoot) => shoot.as_str(),
-                _ => "NAMESPACE/NAME",
+            let names = lists
+                .iter()
+                .flat_map(|shoots| shoots.iter().map(String::as_str));
+            let shoot = match Vec::from_iter(names.collect::<BTreeSet<_>>()) {
+                names if (1..=MAX_ACCEPTED_NAMES).contains(&names.len()) => names.join(", "),
+                _ => "NAMESPACE/NAME".to_owned(),
             };
             format!("`{{risk: {risk}, shoots: [{shoot}], until: DATE, reason: TEXT}}`")
         });

@@ -1,6 +1,6 @@
 //! Shortens a report by what another part of it already says. `--expand` skips this.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::entry::AFFECTS;
 use super::siblings::{MAX_UNGROUPED, collect_distinct};
@@ -69,7 +69,8 @@ fn drop_named_edits(entries: &mut Vec<ReportEntry>) {
     });
 }
 
-/// Turns the warnings at the location of a failure into one of its details.
+/// Turns the warnings at the location of a failure into one of its details, and leaves out an edit
+/// that an error points to.
 fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
     let mut failures = HashMap::new();
     for (index, entry) in entries.iter().enumerate() {
@@ -86,7 +87,14 @@ fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
         let rules = collect_distinct(rules.into_iter()).join(", ");
         entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
     }
-    entries.retain(|entry| find_failure(entry).is_none());
+    let errors = entries
+        .iter()
+        .filter(|entry| entry.section == Category::Error);
+    let errors: HashSet<String> = errors.map(|error| error.location.clone()).collect();
+    entries.retain(|entry| {
+        let is_edit = entry.section == Category::Routine && !entry.location.is_empty();
+        find_failure(entry).is_none() && !(is_edit && errors.contains(&entry.location))
+    });
 }
 
 /// Reduces each problem that the change did not cause to one line, and many to one in all.

@@ -227,7 +227,7 @@ impl ReportEntry {
                 places.splice(MAX_NAMES - 1.., ["…"]);
             }
             let count = self.similar.len();
-            lines.push(match places.join(", ") {
+            lines.push(match places.join("; ") {
                 places if places.is_empty() => format!("and {count} more like this (use --expand)"),
                 places => format!("and {count} more like this: {places} (use --expand)"),
             });

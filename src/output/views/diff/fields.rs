@@ -5,7 +5,8 @@ use serde_json::Value;
 use super::ReportEntry;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
-use super::messages::object_title;
+use super::messages::{MAX_NAMES, object_title};
+use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::ops::assessment::{EditKey, ItemContent};
 use crate::ops::diff::FieldEdit;
 
@@ -18,32 +19,67 @@ const SECRET_KEYS: [&str; 4] = ["secret", "password", "token", "privatekey"];
 const HIDDEN: &str = "(hidden)";
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
-    let fields = (context.assessment.items.iter()).filter_map(|item| match item.content {
-        ItemContent::Field(object, field) => {
-            let title = object_title(&object, context.sources);
-            Some(ReportEntry {
-                location: context.location(Some(field.place)),
-                edits: vec![EditKey::for_field(field)],
-                subject: EntrySubject::if_unique(object),
-                ..ReportEntry::new(item.category, &title, describe_field(field))
-            })
-        }
-        _ => None,
+    let items = context.assessment.items.iter().enumerate();
+    let fields = items.filter_map(|(index, item)| {
+        let ItemContent::Field(object, field) = item.content else {
+            return None;
+        };
+        let key = match field.split_at_entry().filter(|_| !context.expand) {
+            Some((list, _, suffix)) => Ok((
+                list,
+                suffix,
+                field
+                    .values
+                    .each_ref()
+                    .map(|value| value.as_ref().map(Value::to_string)),
+            )),
+            None => Err(index),
+        };
+        Some(((item.category, object.item.name_at(), key), (object, field)))
     });
-    fields.collect()
+    let groups = group_by_key(fields).into_iter();
+    groups
+        .map(|((category, ..), group)| {
+            let (object, first) = group[0];
+            let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
+            let text = format!("{}{}", combine_paths(&fields), describe_values(first));
+            ReportEntry {
+                location: context.location(Some(first.place)),
+                edits: fields.iter().copied().map(EditKey::for_field).collect(),
+                subject: EntrySubject::if_unique(object),
+                ..ReportEntry::new(category, object_title(&object, context.sources), text)
+            }
+        })
+        .collect()
 }
 
-/// Returns `spec.purpose: evaluation → production`.
-fn describe_field(field: &FieldEdit) -> String {
+/// Returns `workers[a, b].priority` for the same field in several entries of a list.
+fn combine_paths(fields: &[&FieldEdit]) -> String {
+    let parts: Vec<_> = fields
+        .iter()
+        .filter_map(|field| field.split_at_entry())
+        .collect();
+    let [(list, _, suffix), _, ..] = parts[..] else {
+        return fields[0].path.clone();
+    };
+    let names: Vec<&str> = parts.iter().map(|(_, name, _)| *name).collect();
+    format!(
+        "{list}[{}].{suffix}",
+        join_truncated(&names, MAX_NAMES - 1, MAX_NAMES)
+    )
+}
+
+/// Returns `: evaluation → production`.
+fn describe_values(field: &FieldEdit) -> String {
     if field.is_reordering() {
-        return format!("{}: reordered", field.path);
+        return ": reordered".to_owned();
     }
     let [old, new] = printable_values(field).map(|value| match value? {
         Value::String(text) if !text.is_empty() => Some(text),
         value => Some(value.to_string()),
     });
     if old.is_none() && new.is_none() {
-        return field.path.clone();
+        return String::new();
     }
     let common = old.iter().zip(&new).map(|(old, new)| {
         let pairs = old.chars().zip(new.chars());
@@ -54,7 +90,7 @@ fn describe_field(field: &FieldEdit) -> String {
         None => "unset".to_owned(),
         Some(text) => shorten_value(&text, skipped),
     });
-    format!("{}: {old} → {new}", field.path)
+    format!(": {old} → {new}")
 }
 
 /// Cuts a long value down to the part that starts at `skipped` characters.

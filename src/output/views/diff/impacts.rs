@@ -11,6 +11,7 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
@@ -129,7 +130,11 @@ impl<'a> ChangeDescription<'a> {
                 format!("{} in {entry}: {values}", self.types())
             }
             ImpactDetail::Changed => format!("{entry}: {values}"),
-            ImpactDetail::Classification => format!("{entry}: {}", self.lifecycles()),
+            ImpactDetail::Classification => {
+                let version = change.entry.as_ref();
+                let version = version.map(|entry| format_version((entry.of, &entry.name)));
+                format!("{}: {}", version.unwrap_or(entry), self.lifecycles())
+            }
         }
     }
 
@@ -483,11 +488,19 @@ impl<'a> ChangeDescription<'a> {
         let (before, after) = (&self.change.before, &self.change.after);
         if let (Some(ChangeValue::Lifecycle(before)), Some(ChangeValue::Lifecycle(after))) =
             (before, after)
-            && before.current == after.current
-            && let ([], [(date, stage)]) = (&before.later[..], &after.later[..])
-            && stage == Classification::Expired.as_str()
+            && before.later.is_empty()
         {
-            return format!("now expires {}", format_date(*date));
+            let stages = describe_stages(&after.later);
+            if before.current == after.current {
+                return format!("now {stages}");
+            }
+            // The usual next step needs no starting point.
+            if before.current == Classification::Supported.as_str()
+                && after.current == Classification::Deprecated.as_str()
+                && !stages.is_empty()
+            {
+                return format!("deprecated, {stages}");
+            }
         }
         let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
         let mut text = format_transition(before, after);
@@ -525,14 +538,19 @@ fn describe_lifecycle(value: &ChangeValue) -> String {
     let ChangeValue::Lifecycle(Lifecycle { current, later }) = value else {
         return value.to_string();
     };
-    let stages = later.iter().map(|(date, stage)| match format_date(*date) {
-        date if stage == Classification::Expired.as_str() => format!("expires {date}"),
-        date => format!("{stage} after {date}"),
-    });
-    match stages.collect::<Vec<_>>().join(", ") {
+    match describe_stages(later) {
         stages if stages.is_empty() => current.clone(),
         stages => format!("{current} ({stages})"),
     }
+}
+
+/// Returns `deprecated after 2026-12-01, expires 2027-01-15`.
+fn describe_stages(stages: &[(Time, String)]) -> String {
+    let stages = stages.iter().map(|(date, stage)| match format_date(*date) {
+        date if stage == Classification::Expired.as_str() => format!("expires {date}"),
+        date => format!("{stage} after {date}"),
+    });
+    stages.collect::<Vec<_>>().join(", ")
 }
 
 pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {

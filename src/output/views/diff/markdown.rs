@@ -62,7 +62,7 @@ impl ChangeReport {
             "\n#### Timeline\n\n| When | What happens | {heading} |\n| --- | --- | --- |\n"
         );
         for (index, row) in timeline.rows.iter().enumerate() {
-            let (when, what) = (escape_comment_cell(&row.when), join_lines(&row.lines));
+            let (when, what) = (escape_comment_cell(&row.when), join_lines(&row.lines()));
             let line = format!(
                 "| {when} | {what} | {} |\n",
                 join_lines(&row.shoots_by_landscape)

@@ -42,7 +42,9 @@ pub(crate) use report::{
 };
 pub(crate) use status::{EntryMarker, ReportStatus};
 pub(crate) use summary::describe_effects;
-pub(crate) use timeline::{EventJson, TimelineTable, describe_maintenance, name_shoots};
+pub(crate) use timeline::{
+    EventJson, TimelineTable, describe_maintenance, describe_restarts, name_shoots,
+};
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]

@@ -211,6 +211,14 @@ fn add_explanation<'a>(
         let description = ChangeDescription::new(object, &change, context.expand);
         entry.add_detail("effect", description.effect());
     }
+    if matches!(
+        first.risk.kind,
+        RiskKind::ArtifactChanged | RiskKind::FlavorChanged
+    ) && first.risk.date.is_none()
+    {
+        let effect = "no rollout; only new nodes get it, so pools become mixed";
+        entry.add_detail("effect", Some(effect.to_owned()));
+    }
     entry.add_detail("reason", first.risk.reason.clone());
     let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
     if edits.is_empty() {

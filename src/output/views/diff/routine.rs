@@ -11,6 +11,9 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::ops::assessment::{Category, EditKey, ItemContent, unite_pools};
 use crate::ops::diff::{ChangeState, ComparedObject};
 
+/// In an object with more edits than this, even two of the same kind share an entry.
+const MAX_SEPARATE_EDITS: usize = 6;
+
 /// Equal for the changes of an object that can share an entry.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum GroupKey<'a> {
@@ -49,9 +52,14 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let object = group[0].0;
         let changes: Vec<_> = group.into_iter().map(|(_, change)| change).collect();
         let describe = |changes| describe_changes(context, category, object, changes);
+        let limit = if count_edits(object) > MAX_SEPARATE_EDITS {
+            1
+        } else {
+            MAX_UNGROUPED
+        };
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
-            GroupKey::Siblings(_) if is_update || changes.len() > MAX_UNGROUPED => {
+            GroupKey::Siblings(_) if is_update || changes.len() > limit => {
                 entries.push(describe(&changes));
             }
             _ => {
@@ -61,6 +69,18 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         }
     }
     entries
+}
+
+fn count_edits(object: ComparedObject<'_>) -> usize {
+    let kinds = object.details.changes.iter().map(Change::kind);
+    kinds
+        .filter(|kind| {
+            matches!(
+                kind,
+                ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification
+            )
+        })
+        .count()
 }
 
 /// Whether the timeline or a parent profile states a change, or it only names the provider image

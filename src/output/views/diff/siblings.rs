@@ -58,7 +58,8 @@ impl<'a> SiblingKey<'a> {
             cause: change.causes.first().copied(),
             rejection_scope: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),
-            is_used: !change.pools.is_empty(),
+            // A classification reads the same whether or not Shoots use the version.
+            is_used: !change.pools.is_empty() && change.kind() != ImpactKind::Classification,
             scope,
         })
     }

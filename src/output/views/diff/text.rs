@@ -40,7 +40,12 @@ impl ChangeReport {
         if self.timeline.rows.is_empty() {
             return;
         }
-        let header = self.timeline.header();
+        let counts_nodes = self.timeline.counts_nodes();
+        let mut header: Vec<&str> = self.timeline.header().collect();
+        if counts_nodes {
+            header.insert(2, "Nodes");
+        }
+        let header = header.into_iter();
         let header = header.map(|heading| TableCell::new(heading, TextStyle::DIMMED));
         let mut table = DocumentTable {
             indent: 2,
@@ -48,11 +53,23 @@ impl ChangeReport {
             ..DocumentTable::new(header, ColumnWidths::Natural)
         };
         for row in &self.timeline.rows {
-            let what = TableCell::lines(&row.lines, TextStyle::PLAIN);
-            let shoots = row.shoots.iter().map(TableCell::from);
-            table.row([TableCell::from(&row.when), what].into_iter().chain(shoots));
+            let nodes = counts_nodes.then_some(&row.node_count);
+            table.row(
+                [&row.when, &row.what]
+                    .into_iter()
+                    .chain(nodes)
+                    .chain(&row.shoots),
+            );
         }
-        out.line([StyledText::new(self.timeline.heading(), TextStyle::BOLD)]);
+        let heading = match (counts_nodes, self.timeline.shoot_columns.len() > 1) {
+            (true, true) => {
+                "Timeline, with the nodes that are replaced and the Shoots in each landscape"
+            }
+            (true, false) => "Timeline, with the nodes that are replaced",
+            (false, true) => "Timeline, with the Shoots in each landscape",
+            (false, false) => "Timeline",
+        };
+        out.line([StyledText::new(heading, TextStyle::BOLD)]);
         out.push(DocumentBlock::Table(table));
         out.blank();
     }

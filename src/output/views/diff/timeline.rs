@@ -10,7 +10,7 @@ use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 use crate::gardener::nodes::{NodeRange, NodeTiming};
-use crate::ops::assessment::{EventKind, EventTime, ShootId, Timeline, TimelineEvent};
+use crate::ops::assessment::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
 /// With more landscapes than this, one column lists them all.
 const MAX_LANDSCAPE_COLUMNS: usize = 4;
@@ -27,14 +27,27 @@ pub(crate) struct TimelineTable {
 #[derive(Clone, Debug)]
 pub(crate) struct TimelineRow {
     pub when: String,
-    /// What happens, and then what that means for the nodes.
-    pub lines: Vec<String>,
+    pub what: String,
+    /// The nodes that an update drains, such as `3–9`. May be empty.
+    pub node_count: String,
+    /// The same as a clause, such as `replaces 3–9 nodes`.
+    pub nodes: Option<String>,
     /// One cell for each of the last columns.
     pub shoots: Vec<String>,
     /// The same as the lines of one cell.
     pub shoots_by_landscape: Vec<String>,
     /// Every Shoot, for the formats that can collapse a list.
     pub names: Vec<String>,
+}
+
+impl TimelineRow {
+    /// What happens, and then what that means for the nodes.
+    pub(crate) fn lines(&self) -> Vec<String> {
+        std::iter::once(&self.what)
+            .chain(&self.nodes)
+            .cloned()
+            .collect()
+    }
 }
 
 impl TimelineTable {
@@ -86,7 +99,9 @@ impl TimelineTable {
         };
         let rows = events.iter().map(|event| TimelineRow {
             when: describe_time(event.time),
-            lines: describe_event(*event),
+            what: describe_event(*event),
+            node_count: count_drained(*event),
+            nodes: event.update().and_then(|_| describe_drained(event.nodes())),
             shoots: count_shoots(event),
             shoots_by_landscape: list_counts(event),
             names: event.scope.shoots.keys().map(name_shoot).collect(),
@@ -97,12 +112,8 @@ impl TimelineTable {
         }
     }
 
-    /// Says what the numbers are if the column headings do not.
-    pub(crate) fn heading(&self) -> &'static str {
-        match self.shoot_columns.len() {
-            0 | 1 => "Timeline",
-            _ => "Timeline, with the number of Shoots in each landscape",
-        }
+    pub(super) fn counts_nodes(&self) -> bool {
+        self.rows.iter().any(|row| !row.node_count.is_empty())
     }
 
     pub(crate) fn header(&self) -> impl Iterator<Item = &str> {
@@ -124,18 +135,18 @@ fn describe_time(time: EventTime) -> String {
     })
 }
 
-fn describe_event(event: TimelineEvent<'_>) -> Vec<String> {
+fn describe_event(event: TimelineEvent<'_>) -> String {
     let nodes = event.nodes();
     let (replaced, in_place) = (nodes.replaced.describe(), nodes.updated_in_place.describe());
     let update = match event.kind {
         EventKind::Update(update) => update,
-        EventKind::DeleteShoot => return vec![format!("deletes the cluster, with {replaced}")],
-        EventKind::Hibernate => return vec![format!("hibernates, which removes {replaced}")],
-        EventKind::RemoveNodes => return vec![format!("removes {replaced}")],
-        EventKind::ReplaceNodes => return vec![format!("replaces {replaced}")],
-        EventKind::UpdateNodesInPlace => return vec![format!("updates {in_place} in place")],
-        EventKind::RestartKubelet => return vec!["restarts kubelet".to_owned()],
-        EventKind::MayReplaceNodes => return vec![format!("may replace {replaced}")],
+        EventKind::DeleteShoot => return format!("deletes the cluster, with {replaced}"),
+        EventKind::Hibernate => return format!("hibernates, which removes {replaced}"),
+        EventKind::RemoveNodes => return format!("removes {replaced}"),
+        EventKind::ReplaceNodes => return format!("replaces {replaced}"),
+        EventKind::UpdateNodesInPlace => return format!("updates {in_place} in place"),
+        EventKind::RestartKubelet => return "restarts kubelet".to_owned(),
+        EventKind::MayReplaceNodes => return format!("may replace {replaced}"),
     };
     let from = match &sort_versions(event)[..] {
         versions @ [first, .., last] if versions.len() > MAX_LISTED_VERSIONS => {
@@ -149,19 +160,31 @@ fn describe_event(event: TimelineEvent<'_>) -> Vec<String> {
         "automatic"
     };
     let from = format_version((&update.image, &from));
-    let mut lines = vec![format!("{from} → {} ({trigger})", update.to)];
-    let mut effects = Vec::new();
-    effects.extend((nodes.replaced.maximum > 0).then(|| format!("replaces {replaced}")));
-    effects.extend(
-        (nodes.updated_in_place.maximum > 0).then(|| format!("updates {in_place} in place")),
-    );
-    let shoots = event.scope.shoots.values();
-    let hibernated = shoots.filter(|shoot| shoot.is_hibernated).count();
-    if update.drains_nodes && hibernated > 0 {
-        effects.push(format!("{} hibernated", pluralize(hibernated, "Shoot")));
-    }
-    lines.extend((!effects.is_empty()).then(|| effects.join("; ")));
-    lines
+    format!("{from} → {} ({trigger})", update.to)
+}
+
+fn count_drained(event: TimelineEvent<'_>) -> String {
+    let nodes = event.nodes();
+    let counts = [(nodes.replaced, ""), (nodes.updated_in_place, " in place")].into_iter();
+    let counts = counts.filter(|(nodes, _)| event.update().is_some() && nodes.maximum > 0);
+    let counts: Vec<String> = counts
+        .map(|(nodes, suffix)| format!("{nodes}{suffix}"))
+        .collect();
+    counts.join(", ")
+}
+
+fn describe_drained(nodes: ShootNodes) -> Option<String> {
+    let clauses = [
+        ("replaces", nodes.replaced, ""),
+        ("updates", nodes.updated_in_place, " in place"),
+    ];
+    let clauses = clauses
+        .into_iter()
+        .filter(|(_, nodes, _)| nodes.maximum > 0);
+    let clauses: Vec<String> = clauses
+        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()))
+        .collect();
+    (!clauses.is_empty()).then(|| join_with_and(&clauses))
 }
 
 fn sort_versions(event: TimelineEvent<'_>) -> Vec<&str> {
@@ -179,40 +202,64 @@ pub(crate) fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> 
     }
 }
 
-/// Returns what maintenance does first, and the first later update unless that matters less.
+/// Returns what the next window does and, unless that drains nodes, the first later update that
+/// disturbs a Shoot.
 pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
-    let updates = timeline.events().into_iter();
-    let updates = updates.filter(|event| event.update().is_some());
+    let mut updates = timeline.events();
+    updates.retain(|event| event.update().is_some());
+    let later = || {
+        updates
+            .iter()
+            .filter(|event| event.time != EventTime::NEXT_WINDOW)
+    };
+    let first = later()
+        .find(|event| event.is_disturbing())
+        .or_else(|| later().next());
     let mut clauses = Vec::new();
-    for (time, events) in &group_by_key(updates.map(|event| (event.time, event))) {
+    for time in [Some(EventTime::NEXT_WINDOW), first.map(|event| event.time)] {
+        let mut events: Vec<_> = updates
+            .iter()
+            .copied()
+            .filter(|event| Some(event.time) == time)
+            .collect();
+        let Some(time) = events.first().map(|event| event.time) else {
+            continue;
+        };
+        let drains = |event: &TimelineEvent<'_>| event.nodes().is_drained();
+        let is_forced =
+            |event: &TimelineEvent<'_>| event.update().is_some_and(|update| update.is_forced);
+        if events.iter().any(drains) {
+            events.retain(drains);
+        } else if events.iter().any(is_forced) {
+            events.retain(is_forced);
+        }
+        let verb = if events.iter().all(is_forced) {
+            "forces an upgrade of"
+        } else {
+            "updates"
+        };
+        let shoots = name_shoots(events.iter().flat_map(|event| event.scope.shoots.keys()));
         let when = match time {
             EventTime::Planned(_) => "in the next window".to_owned(),
-            later => describe_time(*later),
+            later => describe_time(later),
         };
-        let shoots = || events.iter().flat_map(|event| &event.scope.shoots);
-        let drained = shoots().filter(|(_, nodes)| nodes.is_drained());
-        let drained: Vec<_> = drained.map(|(shoot, _)| shoot).collect();
-        let forced = events.iter();
-        let forced = forced.filter(|event| event.update().is_some_and(|update| update.is_forced));
-        let forced: Vec<_> = forced.flat_map(|event| event.scope.shoots.keys()).collect();
-        if !drained.is_empty() && (forced.is_empty() || *time == EventTime::NEXT_WINDOW) {
-            let is_replaced = shoots().all(|(_, nodes)| nodes.updated_in_place.maximum == 0);
-            let verb = if is_replaced { "replaces" } else { "drains" };
-            clauses.push(format!(
-                "{verb} the nodes of {} {when}",
-                name_shoots(drained)
+        clauses.push(format!("{verb} {shoots} {when}"));
+        if let Some(nodes) = describe_drained(ShootNodes::drained_by(&events)) {
+            return Some(format!(
+                "maintenance {}, which {nodes}",
+                join_with_and(&clauses)
             ));
-            break;
-        }
-        clauses.push(match forced.is_empty() {
-            true => format!("updates {} {when}", name_shoots(shoots().map(|(id, _)| id))),
-            false => format!("forces an upgrade of {} {when}", name_shoots(forced)),
-        });
-        if *time != EventTime::NEXT_WINDOW {
-            break;
         }
     }
     (!clauses.is_empty()).then(|| format!("maintenance {}", join_with_and(&clauses)))
+}
+
+/// Names the Shoots in which kubelet restarts.
+pub(crate) fn describe_restarts(timeline: &Timeline) -> Option<String> {
+    let mut events = timeline.events();
+    events.retain(|event| *event.kind == EventKind::RestartKubelet);
+    let shoots = name_shoots(events.iter().flat_map(|event| event.scope.shoots.keys()));
+    (!events.is_empty()).then(|| format!("kubelet restarts in {shoots}, and no node is drained"))
 }
 
 /// Something that the change causes in running Shoots.

@@ -18,6 +18,22 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
     category: Category,
     assessed: &AssessedNodeRisk<'a>,
 ) -> NodeEntry<'a> {
+    let mut described = describe_effect(context, category, assessed);
+    let (entry, kind) = (&mut described.entry, assessed.risk.kind());
+    (entry.section, entry.marker) = (category, EntryMarker::Warning);
+    entry.add_detail("risk", Some(kind.code().to_owned()));
+    entry.add_detail(
+        "accepted",
+        describe_acceptance(context, kind, &assessed.decision),
+    );
+    described
+}
+
+fn describe_effect<'a>(
+    context: ReportContext<'_>,
+    category: Category,
+    assessed: &AssessedNodeRisk<'a>,
+) -> NodeEntry<'a> {
     let locate =
         |object: &'a DecodedObject<'a>, place: Place, anchor: &str, text: String| NodeEntry {
             entry: ReportEntry {
@@ -49,7 +65,7 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
         name_shoots(&names.collect::<Vec<_>>())
     };
     let needs_approval = |effect: String| format!("the change {effect}, which needs approval");
-    let mut described = match &assessed.risk {
+    match &assessed.risk {
         NodeRisk::ProfileRollout(pools) => {
             describe_fleet(context, pools, pools[0].shoot.changed_profile)
         }
@@ -133,15 +149,7 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
             let place = cause.map_or(change.place, |cause| cause.place);
             locate(shoot.item, place, &change.name, text)
         }
-    };
-    let (entry, kind) = (&mut described.entry, assessed.risk.kind());
-    (entry.section, entry.marker) = (category, EntryMarker::Warning);
-    entry.add_detail("risk", Some(kind.code().to_owned()));
-    entry.add_detail(
-        "accepted",
-        describe_acceptance(context, kind, &assessed.decision),
-    );
-    described
+    }
 }
 
 /// Returns the reason, and what to do about it.
