@@ -11,6 +11,10 @@ pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 pub(crate) const PARTIAL_FLEET: &str = "input/partial-fleet";
 /// The code of a finding about a change that undoes an edit which the stored Shoot does not have.
 pub(crate) const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
+/// The code of a finding about a stored Shoot that differs from the base for an unknown reason.
+pub(crate) const EXPORT_DIFFERS: &str = "input/export-differs";
+/// The code of a finding about a Shoot whose project cannot be told.
+pub(crate) const MISSING_NAMESPACE: &str = "input/missing-namespace";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -55,7 +59,8 @@ impl CoverageGap {
             UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
             SHOOT_NOT_STORED => Some(Self::ShootNotStored),
             PARTIAL_FLEET => Some(Self::PartialFleet),
-            UNDEPLOYED_EDIT => Some(Self::UnknownStoredState),
+            UNDEPLOYED_EDIT | EXPORT_DIFFERS => Some(Self::UnknownStoredState),
+            MISSING_NAMESPACE => Some(Self::UndeterminedValue),
             _ => None,
         }
     }

@@ -63,6 +63,9 @@ pub(crate) struct ExportSummary {
     pub shoots: usize,
     /// The number of Shoots that no manifest and no earlier export has.
     pub shoots_without_manifest: usize,
+    /// The number of Shoots that an earlier export has too.
+    #[serde(skip)]
+    pub repeated_shoots: usize,
     /// The number of CloudProfiles and NamespacedCloudProfiles.
     pub profiles: usize,
     /// The namespaces that were read. Present only if the others were not.

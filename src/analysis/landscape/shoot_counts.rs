@@ -77,9 +77,15 @@ impl fmt::Display for ShootCounts {
                 f.write_str(" (an empty List)")?;
             }
         }
-        let stored: usize = self.exports.iter().map(|export| export.shoots).sum();
+        let exports = self.exports.iter();
+        let stored: usize = exports
+            .map(|export| export.shoots - export.repeated_shoots)
+            .sum();
         match (self.shoots_in_manifests + stored).saturating_sub(self.shoots) {
             0 => {}
+            both if self.exports.len() > 1 => {
+                write!(f, ", {both} in both a manifest and an export")?
+            }
             both => write!(f, ", {both} in both")?,
         }
         for namespaces in self.exports.iter().flat_map(|export| &export.namespaces) {

@@ -7,6 +7,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
 use crate::base::yaml::{self, YamlDocument};
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{MergedRequest, StoredObject, object_name};
@@ -21,8 +22,11 @@ pub(crate) struct OutdatedExports<'t> {
     contents: HashMap<usize, YamlDocument<'t>>,
     /// The positions of the exports that lack a version or list entry, or still have one.
     pub outdated: Vec<usize>,
-    /// The positions of the Shoots in which the change undoes such an edit. They stay as exported.
+    /// The positions of the Shoots in which the change undoes such an edit. The fields that it edits
+    /// stay as exported.
     pub reverted: Vec<usize>,
+    /// The changed Shoots whose exports may have drifted instead, by position, with the fields.
+    pub unattributed: Vec<(usize, Vec<FieldPath>)>,
 }
 
 impl<'t> OutdatedExports<'t> {
@@ -53,7 +57,12 @@ impl<'t> OutdatedExports<'t> {
             };
             if edits.is_reverted && export.object.kind == ObjectKind::Shoot {
                 result.reverted.push(position);
+            }
+            if edits.overlay.is_empty() {
                 continue;
+            }
+            if !edits.unattributed.is_empty() {
+                result.unattributed.push((position, edits.unattributed));
             }
             let content = edits
                 .overlay
@@ -74,6 +83,9 @@ impl<'t> OutdatedExports<'t> {
             result
                 .outdated
                 .retain(|position| contents.contains_key(position));
+            result
+                .unattributed
+                .retain(|(position, _)| contents.contains_key(position));
         }
         result
     }
@@ -170,5 +182,5 @@ fn compare_with_base(
             .map(DecodedObject::cursor),
     };
     let edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
-    (!edits.overlay.is_empty()).then_some(edits)
+    (edits.is_reverted || !edits.overlay.is_empty()).then_some(edits)
 }

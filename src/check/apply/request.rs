@@ -22,6 +22,19 @@ pub(super) fn merge_request<'a>(
     stored: Option<&StoredObject<'a>>,
     mode: ApplyMode,
 ) -> (MergedRequest<'a>, Vec<Finding>) {
+    if request.manifest.shape.is_empty() {
+        return merge_fields(request, stored, mode);
+    }
+    // The merged content would no longer have the decoding errors.
+    merge_fields(request, stored, ApplyMode::Replace)
+}
+
+/// Like [`merge_request`], but also merges a manifest that has decoding errors.
+pub(super) fn merge_fields<'a>(
+    request: ApplyRequest<'a>,
+    stored: Option<&StoredObject<'a>>,
+    mode: ApplyMode,
+) -> (MergedRequest<'a>, Vec<Finding>) {
     let manifest = request.manifest;
     // Findings are matched to their object by the address of its subject, which copies share.
     let _ = manifest.subject();
@@ -31,7 +44,6 @@ pub(super) fn merge_request<'a>(
     if let (Some(stored), Some(previous)) = (stored, &previous)
         && mode != ApplyMode::Replace
         && stored.base.document.readable()
-        && manifest.shape.is_empty()
     {
         let annotations = stored.base.cursor().field("metadata").field("annotations");
         let annotation = *annotations.field(LAST_APPLIED).string();

@@ -14,7 +14,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::apply::admission::{admit_requests, is_rejection};
 use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
-use crate::check::apply::request::merge_request;
+use crate::check::apply::request::{merge_fields, merge_request};
 use crate::check::rules::change::{exported_metadata, repeated_merge_key};
 use crate::check::rules::size::client_side_apply;
 use crate::gardener::apply::ShootVersions;
@@ -116,7 +116,9 @@ impl<'a> Store<'a> {
             .zip(&needs_admission)
             .filter_map(|(request, needed)| needed.then_some(request))
             .collect();
-        let mut admitted = self.validate(&changed).into_iter();
+        let mut admitted = self.validate(&changed);
+        self.drop_unmerged_errors(&changed, &mut admitted);
+        let mut admitted = admitted.into_iter();
         let responses = conflicts
             .into_iter()
             .zip(needs_admission)
@@ -135,6 +137,30 @@ impl<'a> Store<'a> {
                 ApplyResponse { status, findings }
             });
         responses.zip(defaulted).collect()
+    }
+
+    /// A manifest with decoding errors is validated without the stored fields that it would retain.
+    /// Drops the findings that are only due to their absence.
+    fn drop_unmerged_errors(&self, requests: &[&MergedRequest<'a>], findings: &mut [Vec<Finding>]) {
+        let (mut merged, mut unmerged) = (Vec::new(), Vec::new());
+        for (request, findings) in requests.iter().zip(findings) {
+            let (id, manifest) = (request.id, request.object.base);
+            if !manifest.shape.is_empty() && request.previous.is_some() {
+                merged.push(merge_fields(ApplyRequest { id, manifest }, self.get(id), self.mode).0);
+                unmerged.push(findings);
+            }
+        }
+        let confirmed = self.validate(&Vec::from_iter(&merged));
+        for (findings, confirmed) in unmerged.into_iter().zip(&confirmed) {
+            let confirmed = confirmed
+                .iter()
+                .map(|finding| (finding.rule, &finding.field));
+            let confirmed: HashSet<_> = confirmed.collect();
+            findings.retain(|finding| {
+                finding.origin == Origin::Decode
+                    || confirmed.contains(&(finding.rule, &finding.field))
+            });
+        }
     }
 
     /// The stored object as JSON.

@@ -8,7 +8,9 @@ use std::collections::HashMap;
 use serde_json::Value as Json;
 
 use crate::base::model::cursor::Cursor;
-use crate::base::model::path::Path;
+use crate::base::model::duration::Duration;
+use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::quantity::Quantity;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::merge::{
@@ -16,6 +18,9 @@ use crate::gardener::apply::merge::{
 };
 use crate::gardener::apply::overlay::FieldOverlay;
 use crate::gardener::apply::ownership::FieldOwners;
+
+/// The lists of a Shoot to which admission adds entries.
+const EXTENDED_LISTS: [&str; 3] = ["extensions", "resources", "tolerations"];
 
 /// One value in each form of an object.
 #[derive(Clone, Copy)]
@@ -38,20 +43,31 @@ pub(crate) struct PendingEdits {
     pub is_outdated: bool,
     /// Whether the change restores a stored value, so that the order of deployment matters.
     pub is_reverted: bool,
+    /// The edited fields of a changed Shoot whose stored values may be drift instead.
+    pub unattributed: Vec<FieldPath>,
 }
 
 /// Compares an exported object with its manifest in the base.
 pub(crate) fn find_pending_edits(object: ObjectForms<'_>, is_shoot: bool) -> PendingEdits {
     let owners = FieldOwners::for_spec(object.stored);
     let knows_writers = owners.includes_deployer() || object.recorded.is_some();
-    let mut finder = EditFinder {
-        is_shoot,
-        // The report must show everything that applying a changed Shoot may overwrite.
-        only_versions: is_shoot && object.changed.is_some() && !knows_writers,
-        edits: PendingEdits::default(),
+    let find = |only_untouched| {
+        let mut finder = EditFinder {
+            is_shoot,
+            only_untouched,
+            may_hide_drift: is_shoot && object.changed.is_some() && !knows_writers,
+            edits: PendingEdits::default(),
+        };
+        finder.compare_fields(object.field("spec"), &owners, &Path::new("spec"), true);
+        finder.edits
     };
-    finder.compare_fields(object.field("spec"), &owners, &Path::new("spec"), true);
-    let mut edits = finder.edits;
+    let mut edits = find(false);
+    if is_shoot && edits.is_reverted {
+        edits = PendingEdits {
+            is_reverted: true,
+            ..find(true)
+        };
+    }
     if object.recorded.is_some() && !edits.overlay.is_empty() {
         let metadata = Path::new("metadata");
         let annotations = metadata.field("annotations");
@@ -75,6 +91,10 @@ impl ObjectForms<'_> {
         self.recorded.is_some_and(|value| value.same_as(self.base))
     }
 
+    fn is_touched(self) -> bool {
+        self.changed.is_some_and(|value| !value.same_as(self.base))
+    }
+
     fn is_restored(self) -> bool {
         self.changed.is_some_and(|value| value.same_as(self.stored))
     }
@@ -82,7 +102,10 @@ impl ObjectForms<'_> {
 
 struct EditFinder {
     is_shoot: bool,
-    only_versions: bool,
+    /// Whether the values that the change edits stay as exported.
+    only_untouched: bool,
+    /// Whether applying the change would overwrite values whose writer is unknown.
+    may_hide_drift: bool,
     edits: PendingEdits,
 }
 
@@ -100,7 +123,7 @@ impl EditFinder {
         for name in list_keys(map.stored) {
             let value = map.field(name);
             if !value.base.is_set()
-                && !self.only_versions
+                && !self.skips(value)
                 && value
                     .recorded
                     .map_or_else(|| owners.field(name).is_deployed_field(), Cursor::is_set)
@@ -128,7 +151,11 @@ impl EditFinder {
                 self.compare_fields(value, &owners, &path, merges_lists && !is_opaque(name));
             } else if self.is_shoot && merges_lists && name == "version" {
                 self.compare_versions(map, &path);
-            } else if !self.only_versions && !owners.is_foreign() && !is_dropped(value, &owners) {
+            } else if !self.skips(value) && !owners.is_foreign() && !is_dropped(value, &owners) {
+                let is_extended = EXTENDED_LISTS.contains(&name);
+                if !is_stored_form(&to_json(value.stored), &to_json(value.base), is_extended) {
+                    self.record_unattributed(&path);
+                }
                 self.replace(value, &path);
             }
         }
@@ -142,12 +169,12 @@ impl EditFinder {
             Version::parse(text).filter(|_| text.split('.').count() >= 3)
         };
         let is_pending = match (parse(version.stored), parse(version.base)) {
-            (_, Some(_)) if !name.base.same_as(name.stored) => !self.only_versions,
+            (_, Some(_)) if !name.base.same_as(name.stored) => true,
             (Some(stored), Some(base)) => stored < base,
-            (None, Some(_)) => !self.only_versions,
+            (None, Some(_)) => true,
             (_, None) => false,
         };
-        if is_pending {
+        if is_pending && !self.skips(version) && !self.skips(name) {
             self.edits.is_outdated = true;
             self.replace(version, path);
         }
@@ -182,7 +209,7 @@ impl EditFinder {
             let owners = owners.entry(key, *name);
             if entry.base.is_set() {
                 self.compare_fields(entry, &owners, &path, true);
-            } else if !self.only_versions
+            } else if !self.skips(entry)
                 && entry
                     .recorded
                     .map_or_else(|| owners.is_deployed_entry(), Cursor::is_set)
@@ -196,14 +223,26 @@ impl EditFinder {
         for (_, name, _) in keyed_entries(list.base, key) {
             let entry = forms(*name);
             if !entry.stored.is_set()
-                && !self.only_versions
+                && !self.skips(entry)
                 && !entry.recorded.is_some_and(Cursor::is_set)
                 && !owners.entry(key, *name).includes_deployer()
             {
                 self.edits.is_outdated = true;
+                self.record_unattributed(path);
                 self.replace(entry, &path.index(length));
                 length += 1;
             }
+        }
+    }
+
+    fn skips(&self, value: ObjectForms<'_>) -> bool {
+        self.only_untouched && value.is_touched()
+    }
+
+    fn record_unattributed(&mut self, path: &Path<'_>) {
+        if self.may_hide_drift {
+            self.edits.unattributed.push(path.into());
+            self.edits.unattributed.dedup();
         }
     }
 
@@ -216,15 +255,46 @@ impl EditFinder {
 
 /// Whether the API server omits a value that was deployed.
 fn is_dropped(value: ObjectForms<'_>, owners: &FieldOwners<'_>) -> bool {
-    let is_zero = || match to_json(value.base) {
+    !value.stored.is_set() && (owners.includes_deployer() || is_zero(&to_json(value.base)))
+}
+
+fn is_zero(value: &Json) -> bool {
+    match value {
         Json::Null => true,
         Json::Bool(flag) => !flag,
         Json::Number(number) => number.as_u64() == Some(0),
         Json::String(text) => text.is_empty(),
         Json::Array(items) => items.is_empty(),
         Json::Object(fields) => fields.is_empty(),
-    };
-    !value.stored.is_set() && (owners.includes_deployer() || is_zero())
+    }
+}
+
+/// Whether `stored` is `written` with defaults, and with normalized quantities and durations.
+fn is_stored_form(stored: &Json, written: &Json, is_extended: bool) -> bool {
+    let matches = |stored: &Json, written: &Json| is_stored_form(stored, written, false);
+    match (stored, written) {
+        (Json::Null, written) => is_zero(written),
+        (Json::Object(stored), Json::Object(written)) => written
+            .iter()
+            .all(|(name, value)| matches(stored.get(name).unwrap_or(&Json::Null), value)),
+        (Json::Array(stored), Json::Array(written)) if is_extended => written
+            .iter()
+            .all(|entry| stored.iter().any(|other| matches(other, entry))),
+        (Json::Array(stored), Json::Array(written)) => {
+            stored.len() == written.len() && stored.iter().zip(written).all(|(a, b)| matches(a, b))
+        }
+        (Json::String(stored), Json::String(_) | Json::Number(_)) => {
+            let written = written
+                .as_str()
+                .map_or_else(|| written.to_string(), str::to_owned);
+            *stored == written
+                || Quantity::parse(stored)
+                    .is_ok_and(|a| Quantity::parse(&written).is_ok_and(|b| a == b))
+                || Duration::parse(stored)
+                    .is_ok_and(|a| Duration::parse(&written).is_ok_and(|b| a == b))
+        }
+        _ => stored == written,
+    }
 }
 
 fn list_keys(map: Cursor<'_>) -> Vec<&str> {

@@ -254,7 +254,7 @@ impl<'a> Assessment<'a> {
             } else if details.changes.is_empty()
                 && details.risks.is_empty()
                 && details.unanalyzed.is_empty()
-                && details.other_edits.is_empty()
+                && (details.other_edits.is_empty() || object.state == ChangeState::Added)
                 && !details.affects_nodes
                 && !(object.state == ChangeState::Changed && rejected.contains(subject))
             {

@@ -14,7 +14,9 @@ use crate::check::lint::LintOutcome;
 use crate::check::rules::change::removed_in_use;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{ChangeState, Comparison, Diff, drop_follow_up_errors};
+use crate::ops::diff::{
+    ChangeState, Comparison, Diff, drop_follow_up_errors, fold_shared_mistakes,
+};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -175,6 +177,7 @@ impl LintComparison {
         drop_errors_after_rejected_removal(&mut self.errors, diff);
         drop_inherited_errors(&mut self.errors, &diff.refused);
         drop_inherited_errors(&mut self.existing, &existing);
+        fold_shared_mistakes(&mut self.errors, &diff.refused);
         // Flux applies nothing while the dry run of any object fails.
         if sources.deployment().apply_mode == ApplyMode::Flux && !diff.objects.is_empty() {
             self.blockers

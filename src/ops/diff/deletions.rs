@@ -11,6 +11,7 @@ use crate::base::model::time::Time;
 use crate::gardener::apply::field_at;
 use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
 use crate::ops::diff::DeletionOutcome;
+use crate::ops::diff::objects::ObjectPair;
 
 /// The annotations that tell Flux, Helm and Argo CD to keep an object whose manifest is removed.
 const KEEP_ANNOTATIONS: [(&str, &str); 3] = [
@@ -29,7 +30,7 @@ pub(super) struct UndeletedShoot<'a> {
 
 impl<'a> UndeletedShoot<'a> {
     /// Whether the change removes a version that the manifest names.
-    pub(super) fn loses_version(self, old: &Snapshot<'a>, new: &Snapshot<'a>, now: Time) -> bool {
+    fn loses_version(self, old: &Snapshot<'a>, new: &Snapshot<'a>, now: Time) -> bool {
         let (Ok(old), Ok(new)) = (
             old.profile_for(self.manifest),
             new.profile_for(self.manifest),
@@ -79,7 +80,21 @@ fn is_kept_by_deployer(manifest: &DecodedObject<'_>) -> bool {
     })
 }
 
-pub(super) fn find_undeleted_shoots<'a>(
+/// The Shoots that still use their profile although their manifests are removed.
+pub(super) fn find_remaining_users<'a>(
+    pairs: &[ObjectPair<'a>],
+    exports: &'a [DecodedObject<'a>],
+    [old, new]: &[Snapshot<'a>; 2],
+    now: Time,
+) -> Vec<UndeletedShoot<'a>> {
+    let removed = pairs.iter().filter(|pair| pair.new.is_none());
+    let mut shoots = find_undeleted_shoots(removed.filter_map(|pair| pair.old), exports);
+    // The API server rejects the removal of their version, which an open question reports.
+    shoots.retain(|shoot| !shoot.loses_version(old, new, now));
+    shoots
+}
+
+fn find_undeleted_shoots<'a>(
     removed: impl Iterator<Item = &'a DecodedObject<'a>>,
     exports: &'a [DecodedObject<'a>],
 ) -> Vec<UndeletedShoot<'a>> {

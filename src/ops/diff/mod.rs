@@ -2,6 +2,7 @@
 //! change to the simulated API server (`check::apply`), and `open_questions` lists what cannot be
 //! determined. `ops::assessment` decides what the result means.
 
+mod added_profiles;
 mod changed;
 mod comparison;
 mod deletions;
@@ -12,6 +13,7 @@ mod harmless_edits;
 mod inherited;
 mod missing_profiles;
 mod missing_shoots;
+mod namespaces;
 mod node_planner;
 mod nodes;
 mod objects;
@@ -31,8 +33,9 @@ mod unseen_shoots;
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::Snapshot;
+use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::landscape::{Landscape, ParsedFile};
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
@@ -48,14 +51,16 @@ pub(crate) use nodes::{
     PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan, count_shoots,
 };
 pub use question::{OpenQuestion, OpenReason};
-pub(crate) use repeated_errors::drop_follow_up_errors;
+pub(crate) use repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
 
 use findings::ComparisonExtent;
 use missing_profiles::sort_missing_profiles;
-use objects::pair_objects;
+use objects::{ComparedRevisions, ObjectPair, pair_objects};
 use recreated::RecreatedShoots;
 use shadows::RevisionFiles;
 use shoots::ReferencedProfiles;
+use stored_coverage::InputGaps;
+use unreadable::UnreadableDocuments;
 
 /// The parsed files of two revisions.
 #[derive(Debug)]
@@ -169,6 +174,23 @@ pub(crate) fn compare_with_base<T>(
     compare(revisions, settings, ComparisonExtent::Change, consume)
 }
 
+/// The readable objects of two revisions, and how they correspond.
+struct PairedRevisions<'a> {
+    sources: &'a Sources,
+    old: RevisionFiles<'a, 'a>,
+    new: RevisionFiles<'a, 'a>,
+    pairs: &'a [ObjectPair<'a>],
+    ambiguous: &'a [AmbiguousGroup<'a>],
+    /// The stored objects that have a manifest.
+    exports: &'a [DecodedObject<'a>],
+    /// The create-only Shoots of the old revision.
+    create_only: &'a [DecodedObject<'a>],
+    is_selected: &'a dyn Fn(FileId) -> bool,
+    unreadable: UnreadableDocuments,
+    namespace_gaps: InputGaps,
+}
+
+/// Pairs the objects of the revisions, and analyzes the pairs.
 fn compare<T>(
     mut revisions: Revisions<'_>,
     settings: &Settings,
@@ -176,10 +198,7 @@ fn compare<T>(
     consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
 ) -> T {
     let sources = revisions.sources;
-    let unchanged = unreadable::unchanged_documents(&revisions.old, &revisions.new);
-    let with_users =
-        unreadable::possible_user_documents(&revisions.new, &revisions.context, &unchanged);
-    let mut unreadable = unreadable::explain_unreadable(sources, &revisions.texts());
+    let unreadable = UnreadableDocuments::remove_from(&mut revisions);
     let Revisions {
         old,
         new,
@@ -189,8 +208,6 @@ fn compare<T>(
         ..
     } = &mut revisions;
     let is_selected = |file: FileId| (selected.as_ref()).is_none_or(|files| files.contains(&file));
-    let [hidden_before, hidden_after, _] = [&mut *old, &mut *new, &mut *context]
-        .map(|files| unreadable::remove_unreadable(files, &unchanged));
     let context = &*context;
     let mut shared = Landscape::new(context);
     shared.remove_create_only(sources);
@@ -207,6 +224,7 @@ fn compare<T>(
     }
     let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
     let create_only = new_side.recreate_shoots(&mut old_side, sources);
+    let (hidden_before, hidden_after) = (&unreadable.old, &unreadable.new);
     let is_fully_readable = hidden_before.is_empty() && hidden_after.is_empty();
     let (mut pairs, ambiguous) = pair_objects(
         &old_side,
@@ -215,59 +233,95 @@ fn compare<T>(
         is_selected,
     );
     // An object is not added or removed if it may be in an unreadable document.
-    pairs.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
-    let revisions = [&old_side, &new_side, &shared];
-    let changes = findings::list_changes(&pairs, &ambiguous, &shared);
+    pairs.retain(|pair| !pair.may_be_hidden(hidden_before, hidden_after));
+    let mut namespace_gaps = namespaces::exclude_unclear_moves(&mut pairs, &exports);
+    if extent == ComparisonExtent::Change {
+        let unplaced = namespaces::find_unplaced_shoots(&pairs, &new_side, &shared, sources);
+        namespace_gaps.notes.extend(unplaced);
+    }
+    let paired = PairedRevisions {
+        sources,
+        old: RevisionFiles {
+            files: [old, context],
+            landscapes: [&old_side, &shared],
+        },
+        new: RevisionFiles {
+            files: [new, context],
+            landscapes: [&new_side, &shared],
+        },
+        pairs: &pairs,
+        ambiguous: &ambiguous,
+        exports: &exports,
+        create_only: &create_only,
+        is_selected: &is_selected,
+        unreadable,
+        namespace_gaps,
+    };
+    analyze_pairs(paired, settings, extent, consume)
+}
+
+/// Applies the change to the simulated API server, and computes its impacts.
+fn analyze_pairs<T>(
+    paired: PairedRevisions<'_>,
+    settings: &Settings,
+    extent: ComparisonExtent,
+    consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
+) -> T {
+    let (sources, pairs, is_selected) = (paired.sources, paired.pairs, paired.is_selected);
+    let ([old, shared], [new, _]) = (paired.old.landscapes, paired.new.landscapes);
+    let changes = findings::list_changes(pairs, paired.ambiguous, shared);
     let outdated = match extent {
         ComparisonExtent::Deployment => OutdatedExports::default(),
         ComparisonExtent::Change => {
-            OutdatedExports::new(Store::new(sources, settings), &changes, &exports)
+            OutdatedExports::new(Store::new(sources, settings), &changes, paired.exports)
         }
     };
-    let exports = outdated.update(&exports);
+    let exports = outdated.update(paired.exports);
+    let revisions = [old, new, shared];
     let prediction =
         findings::predict_apply(&changes, &exports, revisions, sources, settings, extent);
     let mut findings = prediction.findings;
-    let shoots = prediction
-        .shoots
-        .each_ref()
-        .map(MaterializedObjects::landscape);
-    let revision = |files, landscape| RevisionFiles {
-        files: [files, context],
-        landscapes: [landscape, &shared],
-    };
-    let (before, after) = (revision(old, &old_side), revision(new, &new_side));
-    let shadowed = shadows::find_newly_shadowed_entries(sources, before, after, &pairs, settings);
+    let shoots = (prediction.shoots.each_ref()).map(MaterializedObjects::landscape);
+    let shadowed =
+        shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
     findings.extend(shadowed);
-    let (rejected, mut unchecked, mut notes) = findings::partition_findings(findings);
-    let mut open = open_questions::find_unpaired_objects(&ambiguous, is_selected);
-    let has_objects = pairs.iter().any(|pair| pair.is_selected) || !open.is_empty();
+    let (rejected, unknown, notes) = findings::partition_findings(findings);
+    let mut gaps = InputGaps { unknown, notes };
+    let mut open = open_questions::find_unpaired_objects(paired.ambiguous, is_selected);
+    let has_objects = pairs.iter().any(|pair| pair.is_selected)
+        || !open.is_empty()
+        || !paired.namespace_gaps.is_empty();
 
-    let snapshots = [&old_side, &new_side]
-        .map(|side| Snapshot::new(side, &shared, sources, &settings.provider_rules));
-    let removed = pairs
-        .iter()
-        .filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
-    let mut undeleted_shoots = deletions::find_undeleted_shoots(removed, &exports);
-    // The API server rejects the removal of their version, which an open question reports.
-    undeleted_shoots
-        .retain(|shoot| !shoot.loses_version(&snapshots[0], &snapshots[1], settings.now));
-    let compared = objects::ComparedRevisions {
-        old: &old_side,
-        new: &new_side,
-        context: &shared,
+    let snapshots =
+        [old, new].map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
+    let compared = ComparedRevisions {
+        old,
+        new,
+        context: shared,
         stored_shoots: stored_shoots::index_shoots(&shoots),
-        undeleted_shoots,
+        undeleted_shoots: deletions::find_remaining_users(
+            pairs,
+            &exports,
+            &snapshots,
+            settings.now,
+        ),
         snapshots,
         sources,
         settings,
     };
-    sort_missing_profiles(&pairs, &compared.snapshots[1], &mut unchecked, &mut notes);
-    open.extend(open_questions::find_open_questions(&pairs, &compared));
-    open.extend(unreadable_values::find_unreadable_values(&pairs, &compared));
-    let jobs = compared.prepare_comparisons(&pairs);
+    let [_, after] = &compared.snapshots;
+    sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
+    open.extend(open_questions::find_open_questions(pairs, &compared));
+    let explained: &[Finding] = match extent {
+        ComparisonExtent::Deployment => &[],
+        ComparisonExtent::Change => &rejected,
+    };
+    open.extend(unreadable_values::find_unreadable_values(
+        pairs, &compared, explained,
+    ));
+    let jobs = compared.prepare_comparisons(pairs);
     let matchers = objects::build_matchers(&jobs);
-    let shoot_profiles = compared.shoot_profiles(&pairs);
+    let shoot_profiles = compared.shoot_profiles(pairs);
     let shoot_matchers = shoot_profiles
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
@@ -277,62 +331,68 @@ fn compare<T>(
         [0, 1].map(|i| ReferencedProfiles::new(profiles[i], &matchers[i], now))
     });
     let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
-    let [_, after] = &compared.snapshots;
-    let recreated = RecreatedShoots::new(&pairs, &create_only, sources);
+    let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
     let nodes = NodePlan::new(
-        &recreated.exclude_from(&pairs),
+        &recreated.exclude_from(pairs),
         &compared,
         &exports,
         &rejected,
     );
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
-    for gaps in [
-        stored_coverage::find_missing_shoots(&pairs, &exports, &shared, sources),
-        unseen_shoots::find_unseen_users(&pairs, &objects, &details, &compared, &rejected),
-    ] {
-        unchecked.extend(gaps.unknown);
-        notes.extend(gaps.notes);
-    }
-    notes.extend(stored_coverage::report_outdated_exports(
-        &outdated, &exports, &pairs,
+    added_profiles::list_extensions(&objects, &mut details, &compared);
+    repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
+
+    gaps.append(paired.namespace_gaps);
+    gaps.append(stored_coverage::find_missing_shoots(
+        pairs, &exports, shared, sources,
     ));
+    gaps.append(unseen_shoots::find_unseen_users(
+        pairs, &objects, &details, &compared, &rejected,
+    ));
+    let assumptions = stored_coverage::report_outdated_exports(&outdated, &exports, pairs);
+    gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
-        notes.extend(missing_shoots::add_potential_risks(object, details, after));
+        let notes = missing_shoots::add_potential_risks(object, details, after);
+        gaps.notes.extend(notes);
     }
-    // An unchanged unreadable document matters only if it may use something that changes.
-    let needs_users = open_questions::any_removes_entries(&pairs)
-        || objects
-            .iter()
-            .zip(&details)
-            .any(|(object, details)| object.may_affect_users(&details.changes));
-    unreadable.retain(|finding| {
-        let document = (finding.place.file, finding.subject.document);
-        let may_use = with_users.get(&document);
-        may_use.is_none_or(|may_use| needs_users && *may_use)
-    });
+    let needs_users = depends_on_users(pairs, &objects, &details);
+    let mut unreadable = paired.unreadable.into_findings(needs_users);
     // Unreadable context does not stop the comparison.
-    unchecked.extend(unreadable.extract_if(.., |finding| !is_selected(finding.place.file)));
-    let diff = Diff {
+    let in_context = unreadable.extract_if(.., |finding| !is_selected(finding.place.file));
+    gaps.unknown.extend(in_context);
+    let mut diff = Diff {
         objects,
         has_objects,
         unreadable,
         refused: rejected,
-        unchecked,
+        unchecked: gaps.unknown,
         open,
-        notes,
+        notes: gaps.notes,
     }
     .with_rendering(&details, sources, needs_users);
+    if extent == ComparisonExtent::Change {
+        fold_shared_mistakes(&mut diff.refused, &[]);
+    }
     let mut comparison = Comparison {
         diff,
-        coverage: Some(ShootCounts::for_change(
-            sources, &new_side, &shared, &exports,
-        )),
+        coverage: Some(ShootCounts::for_change(sources, new, shared, &exports)),
         details,
         nodes,
     };
     comparison.locate_in_sources(sources);
     consume(&comparison, prediction.existing)
+}
+
+/// Whether the verdict depends on knowing every user of the changed profiles.
+fn depends_on_users(
+    pairs: &[ObjectPair<'_>],
+    objects: &[ChangedObject<'_>],
+    details: &[ObjectDetails<'_>],
+) -> bool {
+    let mut objects = objects.iter().zip(details);
+    open_questions::any_removes_entries(pairs)
+        || objects.any(|(object, details)| object.may_affect_users(&details.changes))
 }
 
 impl<'s> Revisions<'s> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{describe_object, join_truncated, quoted};
-use crate::base::coverage::{SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
+use crate::base::coverage::{EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
@@ -23,6 +23,17 @@ pub(super) struct InputGaps {
     /// Those that leave the result unknown.
     pub unknown: Vec<Finding>,
     pub notes: Vec<Finding>,
+}
+
+impl InputGaps {
+    pub(super) fn is_empty(&self) -> bool {
+        self.unknown.is_empty() && self.notes.is_empty()
+    }
+
+    pub(super) fn append(&mut self, other: Self) {
+        self.unknown.extend(other.unknown);
+        self.notes.extend(other.notes);
+    }
 }
 
 pub(super) fn report_gap(
@@ -86,7 +97,7 @@ pub(super) fn find_missing_shoots(
 }
 
 /// Whether the deployer supplies the namespace, as a default or as a variable.
-fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
+pub(super) fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
     let namespace = shoot.object.namespace();
     let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     matches!(namespace, "" | "default") || !namespace.bytes().all(is_name)
@@ -169,6 +180,17 @@ pub(super) fn report_outdated_exports(
             place,
             message,
         ));
+    }
+    for (position, fields) in &outdated.unattributed {
+        let fields = fields.iter().map(|field| quoted(&field.to_string()));
+        let message = format!(
+            "the stored Shoot differs from the base in {}. cpcap assumed that the export is \
+             outdated; if the live Shoot was edited instead, applying the manifest overwrites that",
+            join_truncated(fields, MAX_LISTED, MAX_LISTED)
+        );
+        let help = "export the Shoots again with `--show-managed-fields`, or use `--live`";
+        let shoot = changed.get(&exports[*position].key());
+        notes.extend(shoot.map(|shoot| report_gap(EXPORT_DIFFERS, shoot, message, help)));
     }
     for position in &outdated.reverted {
         let message = "the change undoes an edit that the stored Shoot does not have. It was \

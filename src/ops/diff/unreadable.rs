@@ -12,6 +12,41 @@ use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
 use crate::check::rules::yaml::IGNORED_CONTENT;
+use crate::ops::diff::Revisions;
+
+/// The documents that are left out of a comparison.
+pub(super) struct UnreadableDocuments {
+    pub old: HiddenObjects,
+    pub new: HiddenObjects,
+    findings: Vec<Finding>,
+    /// Whether each unchanged one may contain a user of a profile.
+    with_users: BTreeMap<(FileId, usize), bool>,
+}
+
+impl UnreadableDocuments {
+    pub(super) fn remove_from(revisions: &mut Revisions<'_>) -> Self {
+        let unchanged = unchanged_documents(&revisions.old, &revisions.new);
+        let with_users = possible_user_documents(&revisions.new, &revisions.context, &unchanged);
+        let findings = explain_unreadable(revisions.sources, &revisions.texts());
+        remove_unreadable(&mut revisions.context, &unchanged);
+        Self {
+            old: remove_unreadable(&mut revisions.old, &unchanged),
+            new: remove_unreadable(&mut revisions.new, &unchanged),
+            findings,
+            with_users,
+        }
+    }
+
+    /// An unchanged document matters only if it may use something that changes.
+    pub(super) fn into_findings(mut self, needs_users: bool) -> Vec<Finding> {
+        self.findings.retain(|finding| {
+            let document = (finding.place.file, finding.subject.document);
+            let may_use = self.with_users.get(&document);
+            may_use.is_none_or(|may_use| needs_users && *may_use)
+        });
+        self.findings
+    }
+}
 
 /// The objects that unreadable documents may contain.
 #[derive(Debug, Default)]
@@ -74,7 +109,7 @@ fn read_name(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> 
 
 /// Removes unreadable documents from `files`. Those in `unchanged` are unchanged, so they cannot hide
 /// an added or removed object.
-pub(super) fn remove_unreadable(
+fn remove_unreadable(
     files: &mut [ParsedFile<'_>],
     unchanged: &BTreeSet<(FileId, usize)>,
 ) -> HiddenObjects {
@@ -117,7 +152,7 @@ pub(super) fn remove_unreadable(
 }
 
 /// The unreadable documents whose text occurs equally often in both revisions.
-pub(super) fn unchanged_documents(
+fn unchanged_documents(
     old: &[ParsedFile<'_>],
     new: &[ParsedFile<'_>],
 ) -> BTreeSet<(FileId, usize)> {
@@ -140,7 +175,7 @@ pub(super) fn unchanged_documents(
 
 /// Maps each unchanged unreadable document to whether it may contain a Shoot or
 /// NamespacedCloudProfile. Only documents that declare nothing but CloudProfiles cannot.
-pub(super) fn possible_user_documents(
+fn possible_user_documents(
     new: &[ParsedFile<'_>],
     context: &[ParsedFile<'_>],
     unchanged: &BTreeSet<(FileId, usize)>,
@@ -175,7 +210,7 @@ pub(super) fn possible_user_documents(
 }
 
 /// Returns the first lint finding for each unreadable document.
-pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Finding> {
+fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Finding> {
     let documents: BTreeSet<(FileId, usize)> = files
         .iter()
         .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)))

@@ -8,6 +8,7 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::path::FieldPath;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
 use crate::ops::diff::question::{OpenQuestion, OpenReason};
@@ -15,10 +16,12 @@ use crate::ops::diff::question::{OpenQuestion, OpenReason};
 /// An object and the path of an unreadable value.
 type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);
 
-/// Returns one open question for each changed object that depends on unreadable values.
+/// Returns one open question for each changed object that depends on unreadable values. A value
+/// that one of `errors` rejects needs none.
 pub(super) fn find_unreadable_values<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
+    errors: &[Finding],
 ) -> Vec<OpenQuestion> {
     let [before, after] = &revisions.snapshots;
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
@@ -28,6 +31,12 @@ pub(super) fn find_unreadable_values<'a>(
     // Objects that the change removes remain users until they are deleted.
     let removed = removed_objects(pairs);
     let profile_of = |item: &DecodedObject<'a>| revisions.referenced_profile(item);
+    let errors = errors
+        .iter()
+        .filter(|error| error.origin != Origin::Admission);
+    let rejected: HashSet<_> = errors
+        .map(|error| (error.subject_id(), error.field.clone()))
+        .collect();
     let mut questions = Vec::new();
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
         let Some(item) = pair.item() else {
@@ -66,6 +75,9 @@ pub(super) fn find_unreadable_values<'a>(
         }
         let mut seen: HashSet<(ObjectId<'a>, FieldPath)> = HashSet::new();
         values.retain(|(item, path)| seen.insert((item.object_id(), path.clone())));
+        values.retain(|(item, path)| {
+            !rejected.contains(&(item.subject_id(), item.object.prefix.clone().join(path)))
+        });
         if !values.is_empty() {
             let name = |(owner, path): &UnreadableValue<'a>| {
                 let value = required_fields::field_label(owner, path);

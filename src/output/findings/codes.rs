@@ -69,6 +69,16 @@ const CODES: &[CodeDescription] = &[
         "Check its `sources` in .cpcap.yaml.",
     ),
     row(
+        "input/export-differs",
+        "A changed Shoot's export differs from the base, and does not show who wrote the values.",
+        "Export the objects again with `--show-managed-fields`, or use `--live`.",
+    ),
+    row(
+        "input/missing-namespace",
+        "A Shoot manifest does not say which project it belongs to.",
+        "Set `metadata.namespace`.",
+    ),
+    row(
         "input/no-shoots",
         "The input has no Shoots for a changed profile.",
         "Pass the live Shoots with `--stored` or `--live`.",

@@ -32,8 +32,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Forbidden)
             .help(
                 "write `classification` and `expirationDate` instead. The gate is disabled by \
-                 default. If your landscape enables it, pass `--feature-gate \
-                 VersionClassificationLifecycle=true`",
+                 default. If your landscape enables it, set it under `feature-gates` in \
+                 .cpcap.yaml, or pass `--feature-gate VersionClassificationLifecycle=true`",
             ),
         );
     });

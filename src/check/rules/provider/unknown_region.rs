@@ -158,8 +158,9 @@ fn suggest_region(
     near: &str,
 ) -> FindingBuilder {
     let help = format!(
-        "{}correct the name, remove the entry, or add the region to the profile",
-        messages::did_you_mean(Some(near))
+        "`spec.regions` has {}; correct whichever name is misspelled, remove the entry, or add the \
+         region to the profile",
+        messages::quoted(near)
     );
     report
         .help(help)

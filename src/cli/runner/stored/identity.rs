@@ -178,6 +178,7 @@ impl ManifestIndex {
                     {
                         supersede(file);
                         summary.count(is_shoot, false);
+                        summary.repeated_shoots += usize::from(is_shoot);
                         continue;
                     }
                     _ => drop(first.insert(key, (precedence, *identity, file))),
