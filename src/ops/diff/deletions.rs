@@ -11,7 +11,6 @@ use crate::base::model::time::Time;
 use crate::gardener::apply::field_at;
 use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
 use crate::ops::diff::DeletionOutcome;
-use crate::ops::diff::objects::ObjectPair;
 
 /// The annotations that tell Flux, Helm and Argo CD to keep an object whose manifest is removed.
 const KEEP_ANNOTATIONS: [(&str, &str); 3] = [
@@ -82,13 +81,12 @@ fn is_kept_by_deployer(manifest: &DecodedObject<'_>) -> bool {
 
 /// The Shoots that still use their profile although their manifests are removed.
 pub(super) fn find_remaining_users<'a>(
-    pairs: &[ObjectPair<'a>],
+    removed: impl Iterator<Item = &'a DecodedObject<'a>>,
     exports: &'a [DecodedObject<'a>],
     [old, new]: &[Snapshot<'a>; 2],
     now: Time,
 ) -> Vec<UndeletedShoot<'a>> {
-    let removed = pairs.iter().filter(|pair| pair.new.is_none());
-    let mut shoots = find_undeleted_shoots(removed.filter_map(|pair| pair.old), exports);
+    let mut shoots = find_undeleted_shoots(removed, exports);
     // The API server rejects the removal of their version, which an open question reports.
     shoots.retain(|shoot| !shoot.loses_version(old, new, now));
     shoots

@@ -294,13 +294,14 @@ fn analyze_pairs<T>(
 
     let snapshots =
         [old, new].map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
+    let removed = (pairs.iter()).filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
     let compared = ComparedRevisions {
         old,
         new,
         context: shared,
         stored_shoots: stored_shoots::index_shoots(&shoots),
         undeleted_shoots: deletions::find_remaining_users(
-            pairs,
+            removed,
             &exports,
             &snapshots,
             settings.now,
