@@ -56,4 +56,15 @@ pub(crate) struct Definitions {
     /// The new manifests that certainly go to one garden. The directories of a repository without
     /// configuration may be separate landscapes.
     pub deployed_together: HashSet<FileId>,
+    pub repeated: Vec<RepeatedManifest>,
+}
+
+/// A manifest that the change makes one more Helm release render. It is loaded only once.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct RepeatedManifest {
+    pub manifest: InputFile,
+    /// The values file or HelmRelease of the additional release.
+    pub copy: FileId,
+    /// That of another release.
+    pub original: FileId,
 }

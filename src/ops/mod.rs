@@ -6,6 +6,7 @@ pub(crate) mod assessment;
 pub(crate) mod changed_files;
 pub(crate) mod check;
 pub mod diff;
+pub(crate) mod duplicates;
 pub(crate) mod editing;
 pub mod maintain;
 #[doc(hidden)]

@@ -7,6 +7,7 @@
 
 mod causing_line;
 mod changed_lines;
+mod dropped;
 mod files;
 mod index;
 mod origins;
@@ -127,7 +128,7 @@ impl<'s> SourceMap<'s> {
         }
         self.find_deleted_origin(old).or_else(|| {
             let FileChange::Before { new } = change else {
-                return None;
+                return self.find_dropped_resource(old);
             };
             self.search(old, new, |search, path| search.guess_edit(path.last()?))
         })

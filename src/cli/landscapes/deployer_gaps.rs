@@ -139,7 +139,10 @@ impl ManifestLoader<'_> {
         search: GapSearch<'_>,
     ) {
         let subject = deployer.describe();
-        let help = format_help(deployer, tree, inventory, search);
+        let help = self
+            .suggest_listing(inventory, &deployer.file)
+            .filter(|_| is_head && deployer.kind.is_flux() && !deployer.targets.is_empty())
+            .unwrap_or_else(|| format_help(deployer, tree, inventory, search));
         let is_chart = deployer
             .targets
             .iter()

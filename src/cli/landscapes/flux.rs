@@ -13,7 +13,8 @@ use crate::cli::landscapes::flux_jobs::{helm_job, kustomize_job};
 use crate::cli::landscapes::flux_values::{ValueObject, ValueObjects, list_value_references};
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::loader::{ManifestLoader, Revision};
-use crate::cli::landscapes::render::RenderJob;
+use crate::cli::landscapes::overlaps::ReleaseOutput;
+use crate::cli::landscapes::render::{ReleaseId, RenderJob};
 use crate::cli::landscapes::variables::Variables;
 use crate::cli::repository::{is_within, split_path};
 
@@ -25,6 +26,7 @@ pub(super) struct LoadedSources {
     pub manifests: Vec<InputFile>,
     /// The files that Flux reads.
     pub flux_paths: BTreeSet<String>,
+    pub releases: Vec<ReleaseOutput>,
     /// For each set of objects that Flux applies together, whether it has profiles and Shoots.
     units: BTreeSet<[bool; 2]>,
 }
@@ -33,7 +35,16 @@ impl LoadedSources {
     pub(crate) fn extend(&mut self, other: &Self) {
         self.manifests.extend_from_slice(&other.manifests);
         self.flux_paths.extend(other.flux_paths.iter().cloned());
+        self.releases.extend_from_slice(&other.releases);
         self.units.extend(&other.units);
+    }
+
+    /// Records which release rendered `manifests`, if any.
+    pub(crate) fn add_release(&mut self, id: Option<ReleaseId>, manifests: &[InputFile]) {
+        self.releases.extend(id.map(|id| ReleaseOutput {
+            id,
+            manifests: manifests.to_vec(),
+        }));
     }
 
     /// Flux rejects a Kustomization as a whole. Separate ones retry until their order fits.
@@ -230,7 +241,10 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             .map(|input| &input.path)
             .chain(&job.definitions);
         self.result.flux_paths.extend(paths.cloned());
-        self.loader.render(self.revision, job)
+        let release = job.release_id();
+        let manifests = self.loader.render(self.revision, job);
+        self.result.add_release(release, &manifests);
+        manifests
     }
 
     fn run_kustomize(

@@ -83,10 +83,14 @@ impl ManifestLoader<'_> {
                 if self.is_unrendered(path)
                     && !self.cache.loaded_paths.contains(path)
                     && !inventory.fragments.contains(path)
+                    && !self.cache.unchecked.contains_key(path)
                     && (is_changed || may_use_profiles(&tree.read_lossy(path)))
                 {
                     let problem = "contains Gardener objects, but belongs to no landscape";
-                    let help = "add it to the sources of a landscape";
+                    let help = self.suggest_listing(&inventory, path);
+                    let help = help
+                        .as_deref()
+                        .unwrap_or("add it to the sources of a landscape");
                     self.add_gap(path, problem, help, is_changed);
                 }
             }
@@ -152,6 +156,19 @@ impl ManifestLoader<'_> {
                 .is_none_or(|base| !read(base).significant().eq(read(self.head).significant()))
     }
 
+    /// Returns the help for a manifest that the rendered kustomization beside it does not list.
+    pub(crate) fn suggest_listing(
+        &self,
+        inventory: &SourceInventory,
+        path: &str,
+    ) -> Option<String> {
+        let (directory, name) = split_path(path);
+        let kustomization = inventory.kustomizations.get(directory)?;
+        let file = &kustomization.file;
+        (self.cache.rendered_paths.contains(file) && !kustomization.inputs.contains(path))
+            .then(|| format!("add `{name}` to `resources` in {}", self.display_name(file)))
+    }
+
     fn is_unrendered(&self, path: &str) -> bool {
         !self.cache.rendered_paths.contains(path) && !self.is_excluded(path)
     }
@@ -182,6 +199,21 @@ impl ManifestLoader<'_> {
             LoadMode::Discovered | LoadMode::Selected => return,
         };
         let is_selected = kustomization.inputs.iter().any(|path| search.selects(path));
+        // A new overlay is one omission, however many files it has.
+        let is_new = search.mode == LoadMode::Configured
+            && self
+                .base
+                .is_some_and(|base| !base.contains(&kustomization.file))
+            && self.is_unrendered(&kustomization.file);
+        for path in kustomization.inputs.iter().filter(|_| is_new) {
+            if self.is_unrendered(path)
+                && self.is_changed(path)
+                && !self.cache.loaded_paths.contains(path)
+            {
+                let reason = "is part of a kustomization that no landscape builds";
+                self.cache.unchecked.insert(path.clone(), reason.to_owned());
+            }
+        }
         for path in kustomization.fragments() {
             if !self.is_unrendered(path) {
                 continue;
@@ -197,7 +229,8 @@ impl ManifestLoader<'_> {
                 continue;
             }
             let root = &self.head.root;
-            let gap = self.add_gap(path, NOT_RENDERED, help, is_changed && is_selected);
+            let reported = if is_new { &kustomization.file } else { path };
+            let gap = self.add_gap(reported, NOT_RENDERED, help, is_changed && is_selected);
             if is_changed && text.contains("CloudProfile") {
                 let resources = kustomization.resources.iter();
                 gap.unreliable_paths

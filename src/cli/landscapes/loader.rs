@@ -30,7 +30,7 @@ use crate::cli::repository::{
 };
 use crate::cli::settings::relative_path;
 use crate::cli::{CliError, CliResult, inputs};
-use crate::ops::changed_files::Definitions;
+use crate::ops::changed_files::{Definitions, RepeatedManifest};
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";
 pub(super) const SKIPPED: &str = "input/not-read";
@@ -47,6 +47,9 @@ pub(in crate::cli) struct LandscapeManifests {
     pub apply_mode: Option<ApplyMode>,
     /// See [`Definitions::deployed_together`].
     pub deployed_together: HashSet<FileId>,
+    pub repeated: Vec<RepeatedManifest>,
+    /// Whether only the base configures the landscape.
+    pub is_removed: bool,
 }
 
 impl LandscapeManifests {
@@ -59,6 +62,7 @@ impl LandscapeManifests {
             old: self.old.clone(),
             new: self.new.clone(),
             deployed_together: self.deployed_together.clone(),
+            repeated: self.repeated.clone(),
         }
     }
 
@@ -278,7 +282,7 @@ impl<'a> ManifestLoader<'a> {
             .found(true)
     }
 
-    fn read(
+    pub(crate) fn read(
         &mut self,
         revision: Revision<'_>,
         path: &str,

@@ -1,6 +1,6 @@
 //! Loads the landscapes again with other contents for some files, to see whether those matter.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
@@ -12,6 +12,7 @@ use crate::cli::landscapes::hunks::{CodeLines, words};
 use crate::cli::landscapes::loader::{LoaderCache, ManifestLoader};
 use crate::cli::landscapes::object_filter::ObjectFilter;
 use crate::cli::landscapes::probe_monitor::{ProbeMonitor, ProbeOutcome};
+use crate::cli::landscapes::value_lines::Scalars;
 use crate::cli::repository::{FileTree, split_path};
 
 /// The prefixes of the Helm functions whose result differs between runs.
@@ -57,6 +58,14 @@ pub(super) struct Prober<'p, 'a> {
     cache: LoaderCache,
     monitor: ProbeMonitor,
     units: Vec<ProbeUnit>,
+    /// The manifests that differed in the last probe.
+    difference: ProbeDifference,
+}
+
+#[derive(Default)]
+struct ProbeDifference {
+    unmodified: Vec<FileId>,
+    probed: Vec<FileId>,
 }
 
 impl<'p, 'a> Prober<'p, 'a> {
@@ -74,6 +83,7 @@ impl<'p, 'a> Prober<'p, 'a> {
             cache: original.cache.for_probes(),
             monitor: ProbeMonitor::new(filter),
             units: Vec::new(),
+            difference: ProbeDifference::default(),
         };
         let mut parts = Vec::from_iter(landscapes.is_empty().then_some(None));
         for landscape in landscapes {
@@ -115,6 +125,7 @@ impl<'p, 'a> Prober<'p, 'a> {
 
     /// Compares the objects of the newer revision with those that it would have with `files`.
     pub(crate) fn probe(&mut self, files: &[ProbedFile<'_>]) -> ProbeOutcome {
+        self.difference = ProbeDifference::default();
         if !self.monitor.admit_probe() {
             return ProbeOutcome::Undetermined;
         }
@@ -139,7 +150,11 @@ impl<'p, 'a> Prober<'p, 'a> {
             };
             if outcome < ProbeOutcome::Different && files.iter().any(is_read) {
                 let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
-                outcome = outcome.max(self.compare(&unit.unmodified, &probed));
+                let own = self.compare(&unit.unmodified, &probed);
+                if own > outcome {
+                    outcome = own;
+                    self.difference = self.find_difference(&unit.unmodified, &probed);
+                }
             }
         }
         self.units = units;
@@ -148,6 +163,37 @@ impl<'p, 'a> Prober<'p, 'a> {
             self.cache.inventories = inventories;
         }
         outcome
+    }
+
+    /// Returns the values that the objects lost in the last probe.
+    pub(crate) fn list_lost_values(&self) -> Scalars {
+        let read = |files: &[FileId]| {
+            let mut values = Scalars::default();
+            for file in files {
+                for object in self.monitor.filter.read(self.sources.get(*file).text()) {
+                    values.add("", &object);
+                }
+            }
+            values
+        };
+        read(&self.difference.unmodified).without(&read(&self.difference.probed))
+    }
+
+    fn find_difference(&self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeDifference {
+        let only_in = |own: &UnitContents, other: &UnitContents| -> Vec<FileId> {
+            let shared: HashSet<&FileId> = other.manifests.iter().collect();
+            let files = own.manifests.iter().copied();
+            files.filter(|file| !shared.contains(file)).collect()
+        };
+        let (mut unmodified, probed) = (only_in(unmodified, probed), only_in(probed, unmodified));
+        // A probe ends at the first difference, so the objects of later jobs only seem to be lost.
+        let path = |file: &FileId| self.sources.get(*file).path();
+        let paths: HashSet<&str> = probed.iter().map(path).collect();
+        let is_paired = |file: &FileId| paths.contains(path(file));
+        if unmodified.iter().any(is_paired) {
+            unmodified.retain(is_paired);
+        }
+        ProbeDifference { unmodified, probed }
     }
 
     fn load(&mut self, head: &FileTree, landscape: Option<&LandscapeConfig>) -> UnitContents {

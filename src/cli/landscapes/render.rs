@@ -52,6 +52,13 @@ pub(super) enum Renderer {
     Helm,
 }
 
+/// Identifies a Helm release within a landscape, whichever source leads to it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ReleaseId {
+    pub entry_file: String,
+    pub flags: Vec<String>,
+}
+
 /// One invocation of a renderer.
 #[derive(Debug, Default)]
 pub(super) struct RenderJob {
@@ -202,6 +209,13 @@ impl RenderJob {
 
     pub(crate) fn set_value(&mut self, path: &str, value: &str) {
         self.flags.push(format!("--set={path}={value}"));
+    }
+
+    pub(crate) fn release_id(&self) -> Option<ReleaseId> {
+        (self.renderer == Renderer::Helm).then(|| ReleaseId {
+            entry_file: self.entry_file.clone(),
+            flags: self.flags.clone(),
+        })
     }
 
     /// Identifies the job by everything but the contents of its inputs.

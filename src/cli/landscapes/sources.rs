@@ -30,7 +30,10 @@ impl ManifestLoader<'_> {
             let manifests = match source {
                 ManifestSource::Helm(release) => {
                     let job = self.helm_job(revision, directory, release, is_adoption);
-                    self.render(revision, job)
+                    let release = job.release_id();
+                    let manifests = self.render(revision, job);
+                    loaded.add_release(release, &manifests);
+                    manifests
                 }
                 ManifestSource::Path(path)
                 | ManifestSource::Kustomize(path)
@@ -40,7 +43,10 @@ impl ManifestLoader<'_> {
                     };
                     if let ManifestSource::Flux(_) = source {
                         let configured = landscape.variables.as_deref();
-                        loaded.extend(&FluxWalk::load(self, revision, &[path], configured));
+                        let mut walked = FluxWalk::load(self, revision, &[path], configured);
+                        let manifests = std::mem::take(&mut walked.manifests);
+                        self.merge_source(&mut loaded.manifests, manifests);
+                        loaded.extend(&walked);
                         continue;
                     }
                     if let ManifestSource::Kustomize(_) = source {
@@ -51,12 +57,14 @@ impl ManifestLoader<'_> {
                     }
                 }
             };
-            for manifest in manifests {
-                loaded.manifests.push(match landscape.variables {
+            let manifests = manifests
+                .into_iter()
+                .map(|manifest| match landscape.variables {
                     Some(_) => self.substitute(manifest, &variables),
                     None => manifest,
                 });
-            }
+            let manifests = manifests.collect();
+            self.merge_source(&mut loaded.manifests, manifests);
         }
         loaded
     }
@@ -124,6 +132,7 @@ impl ManifestLoader<'_> {
                 true => ApplyMode::ServerForce,
                 false => mode,
             });
+        let repeated = self.find_repeated(&sides[1].releases, &sides[0].releases);
         let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
             let mut seen = HashSet::new();
             manifests.retain(|input| seen.insert(input.file));
@@ -140,6 +149,8 @@ impl ManifestLoader<'_> {
             new,
             gaps: Vec::new(),
             apply_mode,
+            repeated,
+            is_removed: false,
         }
     }
 }

@@ -14,13 +14,13 @@ use crate::cli::landscapes::content::first_word;
 use crate::cli::landscapes::edited_inputs::{EditedInput, has_same_data};
 use crate::cli::landscapes::hunks::{Hunk, Replacement, describe_lines, is_control_line, words};
 use crate::cli::landscapes::inventory::SourceInventory;
-use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader};
+use crate::cli::landscapes::loader::ManifestLoader;
 use crate::cli::landscapes::object_filter::ObjectFilter;
 use crate::cli::landscapes::probe::{ProbedFile, Prober};
 use crate::cli::landscapes::probe_monitor::{MAX_RENDERS, ProbeOutcome};
 use crate::cli::landscapes::value_lines::{Scalars, ValueLine};
 
-/// Limits the lines or branches that are tested separately in a hunk that has an effect.
+/// Limits the branches that are tested separately in a hunk that has an effect.
 const MAX_PARTS: usize = 20;
 
 /// Hunks of one input that are reverted together.
@@ -59,18 +59,14 @@ struct EditAnalysis<'p, 'a> {
     inventory: &'p SourceInventory,
     inputs: &'p [EditedInput],
     prober: Prober<'p, 'a>,
-    /// The values of the objects that the change touches, before and after it.
-    old_values: Scalars,
-    new_values: Scalars,
     foreign_variables: OnceCell<HashSet<String>>,
 }
 
 impl ManifestLoader<'_> {
     /// Adds a note for each file with such edits. `configured` has all landscapes, even if only one
-    /// was `loaded`.
+    /// was loaded.
     pub(crate) fn note_unrendered_edits(
         &mut self,
-        loaded: &[LandscapeManifests],
         configured: &[LandscapeConfig],
         config_directory: &str,
     ) {
@@ -85,14 +81,9 @@ impl ManifestLoader<'_> {
             loader: self,
             inventory: &inventory,
             inputs: &inputs,
-            prober: Prober::new(self, configured, config_directory, filter.clone()),
-            old_values: Scalars::default(),
-            new_values: Scalars::default(),
+            prober: Prober::new(self, configured, config_directory, filter),
             foreign_variables: OnceCell::new(),
         };
-        loaded
-            .iter()
-            .for_each(|landscape| analysis.add_values(landscape, &filter));
         let edits = analysis.run();
         for (index, input) in inputs.iter().enumerate() {
             let name = self.display_name(&input.path);
@@ -134,23 +125,6 @@ fn describe_edits(edits: &[Edit], input: usize, name: &str) -> Option<(usize, St
 }
 
 impl EditAnalysis<'_, '_> {
-    fn add_values(&mut self, landscape: &LandscapeManifests, filter: &ObjectFilter) {
-        for (values, manifests, others) in [
-            (&mut self.old_values, &landscape.old, &landscape.new),
-            (&mut self.new_values, &landscape.new, &landscape.old),
-        ] {
-            let shared: HashSet<_> = others.iter().map(|input| input.file).collect();
-            for input in manifests
-                .iter()
-                .filter(|input| !shared.contains(&input.file))
-            {
-                for object in filter.read(self.loader.sources.get(input.file).text()) {
-                    values.add("", &object);
-                }
-            }
-        }
-    }
-
     fn run(&mut self) -> ClassifiedEdits {
         let mut edits = ClassifiedEdits::default();
         for input in 0..self.inputs.len() {
@@ -160,11 +134,14 @@ impl EditAnalysis<'_, '_> {
         edits.ineffective.retain(|edit| !self.is_harmless(edit));
         self.remove_refactorings(&mut edits);
         for edit in edits.effective.iter().chain(&edits.required) {
-            let parts = match self.inputs[edit.input].is_template {
-                true => self.find_unused_branches(edit),
-                false => self.find_unused_values(edit),
-            };
-            edits.ineffective.extend(parts);
+            match self.inputs[edit.input].is_template {
+                true => edits.ineffective.extend(self.find_unused_branches(edit)),
+                false => {
+                    let mut lines = self.classify_values(edit);
+                    edits.ineffective.append(&mut lines.ineffective);
+                    edits.undetermined.append(&mut lines.undetermined);
+                }
+            }
         }
         edits
     }
@@ -345,31 +322,45 @@ impl EditAnalysis<'_, '_> {
         unused
     }
 
-    /// Tests the lines of a hunk whose values do not appear in the changed objects.
-    fn find_unused_values(&mut self, edit: &Edit) -> Vec<Edit> {
-        let (input, mut unused) = (&self.inputs[edit.input], Vec::new());
+    /// Tests the lines of a hunk whose values are not among those that reverting it removes.
+    fn classify_values(&mut self, edit: &Edit) -> ClassifiedEdits {
+        let (input, mut edits) = (&self.inputs[edit.input], ClassifiedEdits::default());
         let change = &input.change;
-        for hunk in edit.hunks.iter().filter(|hunk| hunk.new.len() > 1) {
+        // The output of this probe is cached.
+        self.revert(&[edit]);
+        let effect = self.prober.list_lost_values();
+        for hunk in &edit.hunks {
             let lines = change.new.indices(hunk.new.clone());
             let mut lines: Vec<(usize, ValueLine<'_>)> = lines
                 .filter_map(|index| Some((index, ValueLine::parse(&change.new.code[index])?)))
                 .collect();
-            lines.retain(|(_, line)| {
-                !self.new_values.confirm(line, &self.old_values) && !self.is_foreign(input, line)
+            let mut written = Scalars::default();
+            for (_, line) in &lines {
+                written.add_line(line);
+            }
+            // A line that was only indented or moved is not an edit.
+            let old = change.old.code[hunk.old.clone()].iter();
+            let old: HashSet<&str> = old.map(|line| line.trim()).collect();
+            lines.retain(|(index, line)| {
+                !(old.contains(change.new.code[*index].trim())
+                    || effect.confirm(line, &written)
+                    || self.is_foreign(input, line))
             });
-            for (index, line) in lines.into_iter().take(MAX_PARTS) {
-                let is_read = self.replace_line(edit.input, index, String::new())
-                    != ProbeOutcome::Same
-                    || self.replace_line(edit.input, index, line.with_other_value())
-                        != ProbeOutcome::Same;
-                // A line that was only indented or moved is not an edit.
-                let code = change.new.code[index].trim();
-                let mut old = change.old.code[hunk.old.clone()].iter();
-                if !is_read && !old.any(|line| line.trim() == code) {
-                    unused.push(Edit::of_lines(edit.input, index..index + 1));
+            for (index, line) in lines {
+                let outcome = match self.replace_line(edit.input, index, String::new()) {
+                    ProbeOutcome::Same => {
+                        self.replace_line(edit.input, index, line.with_other_value())
+                    }
+                    outcome => outcome,
+                };
+                let part = Edit::of_lines(edit.input, index..index + 1);
+                match outcome {
+                    ProbeOutcome::Same => edits.ineffective.push(part),
+                    ProbeOutcome::Undetermined => edits.undetermined.push(part),
+                    _ => {}
                 }
             }
         }
-        unused
+        edits
     }
 }

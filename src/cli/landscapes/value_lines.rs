@@ -1,6 +1,6 @@
 //! The lines of a values file, patch or ConfigMap that set a value.
 
-use std::collections::HashSet;
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
@@ -50,35 +50,48 @@ impl<'l> ValueLine<'l> {
     }
 }
 
-/// The scalars of some objects, each with its key.
+/// How often each scalar occurs in some objects, by value and key.
 #[derive(Default)]
-pub(super) struct Scalars {
-    entries: HashSet<(String, String)>,
-    values: HashSet<String>,
-}
+pub(super) struct Scalars(BTreeMap<String, BTreeMap<String, usize>>);
 
 impl Scalars {
     pub(crate) fn add(&mut self, key: &str, value: &Value) {
         for (key, value) in list_scalars(key, value) {
-            self.values.insert(value.clone());
-            self.entries.insert((key.to_owned(), value));
+            let keys = self.0.entry(value).or_default();
+            *keys.entry(key.to_owned()).or_default() += 1;
         }
     }
 
-    /// Returns whether these objects have each value of a line under the same key, or have it
-    /// anywhere while their `previous` revision does not.
-    pub(crate) fn confirm(&self, line: &ValueLine<'_>, previous: &Self) -> bool {
-        let parsed = parse_documents(line.value.trim_end_matches(','));
-        let scalars = parsed
-            .iter()
-            .flat_map(|value| list_scalars(line.key, value));
-        let mut scalars = scalars.peekable();
-        scalars.peek().is_some()
-            && scalars.all(|(key, value)| {
-                self.values.contains(&value)
-                    && (key.is_empty()
-                        || !previous.values.contains(&value)
-                        || self.entries.contains(&(key.to_owned(), value)))
+    pub(crate) fn add_line(&mut self, line: &ValueLine<'_>) {
+        for value in parse_documents(line.value.trim_end_matches(',')) {
+            self.add(line.key, &value);
+        }
+    }
+
+    /// Keeps the scalars that occur more often than in `other`.
+    pub(crate) fn without(mut self, other: &Self) -> Self {
+        self.0.retain(|value, keys| {
+            let others = other.0.get(value);
+            keys.retain(|key, count| others.and_then(|keys| keys.get(key)) < Some(&*count));
+            !keys.is_empty()
+        });
+        self
+    }
+
+    /// Returns whether each value of a line is among these scalars. A template may rename its key,
+    /// but then no other key in the `hunk` may account for the value.
+    pub(crate) fn confirm(&self, line: &ValueLine<'_>, hunk: &Self) -> bool {
+        let mut own = Self::default();
+        own.add_line(line);
+        !own.0.is_empty()
+            && own.0.iter().all(|(value, keys)| {
+                self.0.get(value).is_some_and(|found| {
+                    keys.keys().all(|key| found.contains_key(key))
+                        || hunk
+                            .0
+                            .get(value)
+                            .is_some_and(|all| all.keys().eq(keys.keys()))
+                })
             })
     }
 }

@@ -16,6 +16,7 @@ use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::loader::{
     LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
 };
+use crate::cli::landscapes::removed::RemainingLandscape;
 use crate::cli::landscapes::render::RenderOptions;
 use crate::cli::landscapes::review::find_added_suppressions;
 use crate::cli::paths::normalize_path;
@@ -162,9 +163,13 @@ impl<'a> Workspace<'a> {
     }
 
     /// Accounts for the changed files, after `landscapes` have been loaded, and adds notes to those.
-    pub(crate) fn review_change(&mut self, landscapes: &mut [LandscapeManifests]) -> ChangeReview {
+    /// Appends the removed landscapes whose objects the change deletes.
+    pub(crate) fn review_change(
+        &mut self,
+        landscapes: &mut Vec<LandscapeManifests>,
+    ) -> ChangeReview {
         self.loader
-            .note_unrendered_edits(landscapes, self.landscapes, &self.config_directory);
+            .note_unrendered_edits(self.landscapes, &self.config_directory);
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         let [old, new] = &self.config_files;
@@ -179,17 +184,24 @@ impl<'a> Workspace<'a> {
             ),
         }));
         let selected = self.args.landscapes.landscape.as_deref();
-        let removed = self
+        let mut deleted = Vec::new();
+        for landscape in self
             .removed_landscapes()
-            .into_iter()
-            .filter(|_| selected.is_none());
-        policy_changes.extend(removed.map(|landscape| PolicyChange {
-            file: file.clone(),
-            description: format!(
-                "the landscape `{}` was removed, and its objects are not compared",
-                landscape.name
-            ),
-        }));
+            .iter()
+            .filter(|_| selected.is_none())
+        {
+            let manifests = self.load_removed(landscape, landscapes);
+            let effect = match manifests {
+                Some(_) => "together with objects that it defined",
+                None => "and its objects are not compared",
+            };
+            policy_changes.push(PolicyChange {
+                file: file.clone(),
+                description: format!("the landscape `{}` was removed, {effect}", landscape.name),
+            });
+            deleted.extend(manifests);
+        }
+        landscapes.append(&mut deleted);
         let mut seen = HashSet::new();
         for landscape in &*landscapes {
             let added = find_added_suppressions(landscape, self.loader.sources).into_iter();
@@ -201,6 +213,27 @@ impl<'a> Workspace<'a> {
                 .account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
             policy_changes,
         }
+    }
+
+    fn load_removed(
+        &mut self,
+        landscape: &LandscapeConfig,
+        loaded: &[LandscapeManifests],
+    ) -> Option<LandscapeManifests> {
+        let (config, _) = self.base_config.as_ref()?;
+        let shares_export = |other: &LandscapeConfig| {
+            let mut paths = other.stored.iter();
+            !config.stored.is_empty()
+                || paths.any(|path| landscape.stored.iter().any(|own| own.value == path.value))
+        };
+        let remaining: Vec<_> = (loaded.iter().zip(self.landscapes))
+            .map(|(manifests, other)| RemainingLandscape {
+                manifests,
+                is_same_garden: shares_export(other),
+            })
+            .collect();
+        let directory = self.base_config_directory().to_owned();
+        self.loader.load_removed(&directory, landscape, &remaining)
     }
 
     /// A repository in which nothing is visible passes, but must not look as if it had been checked.

@@ -1,15 +1,14 @@
 //! What an assessment saw of a change. Only complete coverage permits a green verdict.
 
-mod duplicates;
-
-use super::{AssessedItem, Category, ItemContent};
+use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Subject};
+use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::diff::OpenReason;
+use crate::ops::duplicates::Duplicates;
 
 /// The answers to the coverage questions. There is no default: it is derived from an assessment.
 #[derive(Clone, Debug)]
@@ -59,6 +58,26 @@ impl Coverage {
 
     pub(crate) fn complete(&self) -> Option<CompleteCoverage> {
         self.gaps.is_empty().then_some(CompleteCoverage(()))
+    }
+}
+
+impl Assessment<'_> {
+    pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
+        for finding in duplicates.findings {
+            if let Some(coverage) = &mut self.summary.coverage {
+                // It is the error that fails, so the gap must not count as a second problem.
+                coverage.extend([RecordedGap {
+                    kind: CoverageGap::AmbiguousObject,
+                    subject: name_subject(&finding.subject),
+                    fails: false,
+                }]);
+            }
+            let category = match finding.severity {
+                Severity::Error => Category::Error,
+                _ => Category::Gap,
+            };
+            self.add_findings(category, [finding]);
+        }
     }
 }
 

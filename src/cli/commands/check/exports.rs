@@ -114,6 +114,16 @@ impl<'a> ExportComparison<'a> {
         change
     }
 
+    /// Returns the exports that the base configures for one of its landscapes.
+    pub(super) fn list_former(&self, landscape: &str) -> Vec<ExportRequest> {
+        let mut requests = self.list_base_requests();
+        requests.retain(|request| {
+            request.setting.is_some() && request.landscape.as_deref() == Some(landscape)
+        });
+        let read = |request| self.read_from_base(request, &BTreeSet::new());
+        requests.iter().flat_map(read).collect()
+    }
+
     /// Returns the flags, and the settings of the base, in order of precedence.
     fn list_base_requests(&self) -> Vec<ExportRequest> {
         let mut requests = self.plan.requests.clone();

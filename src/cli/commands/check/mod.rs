@@ -7,20 +7,22 @@ mod output;
 use std::io;
 
 use crate::base::config::Gates;
-use crate::base::config::file::{Configuration, NAME};
+use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::cli::destination::resolve_destinations;
-use crate::cli::landscapes::{LandscapeManifests, Workspace};
+use crate::cli::landscapes::Workspace;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{FileTree, Repository, find_base};
 use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests};
 use crate::cli::settings::server::{configure_server, selected_release};
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, memory, settings};
 use crate::ops::assessment::LandscapePolicy;
-use crate::ops::changed_files::PolicyChange;
+use crate::ops::changed_files::{Definitions, PolicyChange};
 use crate::ops::check::policy::describe_config_changes;
 use crate::ops::check::{CheckRequest, check_change};
+use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
 
 use args::{CheckArgs, CheckFormat};
@@ -61,10 +63,19 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     revisions.landscapes = workspace.load_rendered(&[String::new()])?;
     let mut review = workspace.review_change(&mut revisions.landscapes);
     // Loading has paired the renamed landscapes, whose exports are compared too.
+    let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);
     let ExportChange {
         policy_changes: export_changes,
         base_requests,
-    } = ExportComparison::new(&old, &new, plan, &workspace, &cwd).compare();
+    } = exports.compare();
+    if let Some((config, _)) = &workspace.base_config {
+        for landscape in &config.landscapes {
+            let mut loaded = revisions.landscapes.iter();
+            if loaded.any(|loaded| loaded.is_removed && loaded.name() == Some(&landscape.name)) {
+                restore_landscape(&mut loader.reader, landscape, &exports);
+            }
+        }
+    }
     let base_config = workspace.base_config.take();
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
 
@@ -117,7 +128,11 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
             .any(|landscape| landscape.old != landscape.new)
     {
         requests.retain(|request| {
-            let mut names = reader.landscapes().iter().map(|landscape| &landscape.name);
+            let mut names = loader
+                .reader
+                .landscapes()
+                .iter()
+                .map(|landscape| &landscape.name);
             request
                 .landscape
                 .as_ref()
@@ -148,6 +163,22 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     Ok(Exit::from_findings(report.summary.exit_code() != 0))
 }
 
+/// Adds the settings and exports that the base has for a removed landscape.
+fn restore_landscape(
+    reader: &mut InputReader<'_>,
+    landscape: &LandscapeConfig,
+    exports: &ExportComparison<'_>,
+) {
+    let Some(mut config) = reader.config().map(|config| config.file.clone()) else {
+        return;
+    };
+    config.landscapes.push(landscape.clone());
+    *reader = reader.with_config(&config);
+    let requests = &mut reader.exports_mut().requests;
+    requests.extend(exports.list_former(&landscape.name));
+    requests.stable_sort_by_key(|request| request.precedence);
+}
+
 /// Checks the loaded landscapes against one set of exports.
 struct LandscapeCheck<'a> {
     args: &'a CheckArgs,
@@ -171,7 +202,12 @@ impl LandscapeCheck<'_> {
     ) -> CliResult<CheckResult> {
         let (args, reader) = (self.args, &loader.reader);
         let manifests = revisions.landscapes.iter();
-        let definitions: Vec<_> = manifests.map(LandscapeManifests::definitions).collect();
+        let definitions: Vec<_> = manifests
+            .map(|manifests| match manifests.is_removed {
+                true => Definitions::default(),
+                false => manifests.definitions(),
+            })
+            .collect();
         let mut landscapes = loader.load_revisions(revisions, io)?;
         if let Some(failure) = landscapes[0].failures.first() {
             return Err(CliError::input(failure.to_string()));
@@ -180,7 +216,19 @@ impl LandscapeCheck<'_> {
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
-        for (loaded, definitions) in landscapes.iter_mut().zip(&definitions) {
+        let all: Vec<_> = (landscapes.iter().zip(&definitions))
+            .map(|(loaded, definitions)| LandscapeDefinitions {
+                name: loaded.landscape().unwrap_or_default(),
+                definitions,
+                sources: &loaded.sources,
+            })
+            .collect();
+        let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        for (loaded, duplicates) in landscapes.iter_mut().zip(duplicates) {
+            // What a rejected copy would do to the original is only a consequence of that error.
+            loaded
+                .primary
+                .retain(|input| !duplicates.is_rejected(input.file));
             let base_gates = configure_base(args, reader, self.base_settings, loaded);
             let sources = &loaded.sources;
             let request = CheckRequest {
@@ -195,7 +243,7 @@ impl LandscapeCheck<'_> {
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
             check_change(request, |comparison, lint| {
                 let mut assessment = lint.assess(comparison, sources, policy);
-                assessment.add_duplicates(definitions, sources);
+                assessment.add_duplicates(duplicates);
                 report.add_landscape(&assessment, sources)
             })?;
         }

@@ -30,7 +30,7 @@
 #with: [landscape/]
 
 # An export of the garden cluster, which may be git-ignored. Create it with
-# kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml
+# kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml --show-managed-fields
 #stored: live.yaml
 
 # Paths to skip when searching directories, in .gitignore syntax.

@@ -4,7 +4,7 @@ use super::{Comparison, ObjectDetails};
 use crate::analysis::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
 use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{Place, Sources};
+use crate::base::source::{FileId, Place, Sources};
 use crate::ops::diff::{NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
@@ -18,19 +18,23 @@ impl Comparison<'_> {
         for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
             details.origin = locate_name(object.item.name_at(), &map);
             removals.extend(details.changes.iter().map(|change| {
-                let removed = change.old.filter(|_| change.new.is_none());
-                map.locate_removal(removed?)
+                let removed = change.old.filter(|_| change.new.is_none())?;
+                map.locate_removal(removed)
+                    .or_else(|| map.locate_dropped_entry(object.item.file, removed))
             }));
             let reach = match object.item.object.kind {
                 ObjectKind::Shoot => Reach::Entry,
                 _ => Reach::Surroundings,
             };
+            if object.item.object.kind == ObjectKind::NamespacedCloudProfile {
+                locate_dropped_overrides(details, object.item.file, &map);
+            }
             locate_details(details, reach, &map);
         }
         for question in &mut self.diff.open {
             locate_question(question, &map);
         }
-        locate_nodes(&mut self.nodes, &map);
+        locate_nodes(&mut self.nodes, &map, sources);
         // In a released impact, a removed entry has no location in the new revision.
         self.derive_impacts();
         let details = self.details.iter_mut();
@@ -44,6 +48,18 @@ impl Comparison<'_> {
 /// Locates the name of an object, or the place of its removal.
 fn locate_name(name: Place, map: &SourceMap<'_>) -> Option<Place> {
     map.locate_removal(name).or_else(|| map.trace(name))
+}
+
+/// Without its override, an entry is located in the parent, which may not have changed.
+fn locate_dropped_overrides(details: &mut ObjectDetails<'_>, file: FileId, map: &SourceMap<'_>) {
+    let changes = details
+        .changes
+        .iter_mut()
+        .flat_map(|change| &mut change.new);
+    let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
+    for place in changes.chain(risks).filter(|place| place.file != file) {
+        *place = map.locate_dropped_entry(file, *place).unwrap_or(*place);
+    }
 }
 
 fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap<'_>) {
@@ -89,20 +105,28 @@ fn locate_question(question: &mut OpenQuestion, map: &SourceMap<'_>) {
     }
 }
 
-fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>) {
+fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>, sources: &Sources) {
+    let is_stored = |place: Place| sources.deployment().stored_files.contains(&place.file.0);
     for shoot in &mut plan.shoots {
         shoot.place = locate_name(shoot.place, map).unwrap_or(shoot.place);
+        let (manifest, name) = (shoot.item.file, shoot.place);
+        let is_deleted = shoot.deleted_export.is_some();
+        // What the change removes is known from the export, but was edited in the manifest.
+        let locate = |place: Place, fields: &[&str]| match is_stored(place) {
+            true if is_deleted => name,
+            true => map.locate_dropped_entry(manifest, place).unwrap_or(place),
+            false => map.locate_edit(place, fields, Reach::Entry),
+        };
         for removal in &mut shoot.removed_pools {
-            removal.place = map.locate_edit(removal.place, &["maximum"], Reach::Entry);
+            removal.place = locate(removal.place, &["maximum"]);
         }
         for hibernation in &mut shoot.hibernations {
-            hibernation.place =
-                map.locate_edit(hibernation.place, &["spec.hibernation"], Reach::Entry);
+            hibernation.place = locate(hibernation.place, &["spec.hibernation"]);
         }
         for pool in &mut shoot.pools {
-            pool.place = map.locate_edit(pool.place, &[], Reach::Entry);
+            pool.place = locate(pool.place, &[]);
             for cause in &mut pool.causes {
-                cause.place = map.locate_edit(cause.place, &[&cause.field], Reach::Entry);
+                cause.place = locate(cause.place, &[&cause.field]);
             }
         }
     }

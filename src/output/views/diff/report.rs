@@ -11,7 +11,7 @@ use super::{
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
-use crate::base::coverage::CoverageGap;
+use crate::base::coverage::{CoverageGap, UNRENDERED_EDIT};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
@@ -181,6 +181,16 @@ impl<'a> ReportContext<'a> {
         let mut entries = Vec::new();
         for ((category, _), findings) in group_by_key(findings) {
             let describe = |finding| self.finding_entry(category, finding);
+            let (unrendered, findings): (Vec<_>, Vec<_>) =
+                (findings.into_iter()).partition(|finding| {
+                    finding.rule == UNRENDERED_EDIT && finding.help.is_some() && !self.expand
+                });
+            let by_help = unrendered
+                .into_iter()
+                .map(|finding| (&finding.help, finding));
+            for (_, group) in group_by_key(by_help) {
+                entries.push(self.repeated_entry(category, &group));
+            }
             for group in group_similar(&findings, |_| self.expand) {
                 let mut entry = describe(group.first);
                 entry.add_similar(group.others.into_iter().map(describe).collect());
@@ -188,6 +198,23 @@ impl<'a> ReportContext<'a> {
             }
         }
         entries
+    }
+
+    /// Describes the same finding about several files. `findings` is not empty.
+    fn repeated_entry(self, category: Category, findings: &[&Finding]) -> ReportEntry {
+        let mut entry = self.finding_entry(category, findings[0]);
+        let others = findings[1..].iter();
+        let others: Vec<_> = others
+            .map(|finding| self.sources.place_of(finding.place))
+            .collect();
+        if !others.is_empty() {
+            let detail = EntryDetail {
+                label: "also",
+                ..EntryDetail::from(others.join(", "))
+            };
+            entry.details.insert(0, detail);
+        }
+        entry
     }
 
     fn finding_entry(self, category: Category, finding: &Finding) -> ReportEntry {

@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use super::sources::{repository, shoot};
+use super::sources::{CHART, repository, shoot};
 use super::{commit, failures, git};
 use crate::common::{Dir, files_below, root};
 
@@ -195,13 +195,41 @@ fn patches_and_variables_without_effect_are_named() {
 }
 
 #[test]
+#[ignore = "requires helm"]
+fn a_misspelled_key_is_found_although_another_landscape_has_its_value() {
+    let template = shoot("{{ .Values.version }}")
+        .replace("maximum: 2", "maximum: {{ .Values.maximum | default 2 }}");
+    let config = "landscapes:
+- {name: a, sources: [{path: garden/profile.yaml}, {helm: {chart: chart, values: [a.yaml]}}]}
+- {name: b, sources: [{path: garden/profile.yaml}, {helm: {chart: chart, values: [b.yaml]}}]}";
+    let dir = repository(&[
+        (".cpcap.yaml", config),
+        ("chart/Chart.yaml", CHART),
+        ("chart/templates/shoot.yaml", &template),
+        ("a.yaml", "version: 1.32.9\n"),
+        ("b.yaml", "version: 1.32.9\n"),
+    ]);
+    let (right, wrong) = ("1.33.4\nmaximum: 7", "1.33.4\nmaximun: 7");
+    let edits = [("a.yaml", "1.32.9", right), ("b.yaml", "1.32.9", wrong)];
+    assert_unrendered(&dir, &edits, &["the edit to line 2 of b.yaml"]);
+
+    for file in ["a.yaml", "b.yaml"] {
+        dir.write(file, format!("version: {wrong}\n"));
+    }
+    let report = dir.run(&["check", "--base", "main"]).stdout;
+    assert_eq!(report.matches("help: look for a misspelled").count(), 1);
+    assert!(report.contains("also: b.yaml:2"), "{report}");
+}
+
+#[test]
 fn a_second_definition_in_one_landscape_is_an_error() {
     const DUPLICATE: &str = "check/duplicate-object";
     let config = "landscapes: [{name: live, sources: [{path: garden}]}]";
     let copy = shoot("1.33.4").replace("maximum: 2", "maximum: 3");
     let dir = repository(&[(".cpcap.yaml", config)]);
     let identical = check_edits(&dir, &[("garden/perf/web.yaml", "", &shoot("1.33.4"))]);
-    assert!(messages(&identical, DUPLICATE).is_empty());
+    assert_eq!(messages(&identical, DUPLICATE).len(), 1);
+    assert!(!fails(&identical));
     dir.write("garden/perf/web.yaml", &copy);
     assert!(failures(&dir).contains(DUPLICATE));
     // Once the base has both, other changes pass.

@@ -2,6 +2,7 @@
 
 #[cfg(unix)]
 mod confinement;
+mod copies;
 mod edits;
 mod flux;
 mod formats;
@@ -11,6 +12,7 @@ mod layouts;
 mod mutation;
 mod other_tools;
 mod quarter;
+mod removals;
 #[cfg(unix)]
 mod renderers;
 mod sources;

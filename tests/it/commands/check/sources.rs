@@ -7,7 +7,7 @@ use crate::common::Dir;
 
 pub(super) const UNKNOWN: &str = "input/not-rendered";
 pub(super) const DOWNGRADE: &str = "shoot/kubernetes-version-step";
-const CHART: &str = "apiVersion: v2\nname: chart\nversion: 1.0.0\n";
+pub(super) const CHART: &str = "apiVersion: v2\nname: chart\nversion: 1.0.0\n";
 const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";
 
 /// The Shoot fixture, with another Kubernetes version or an expression.
