@@ -492,7 +492,7 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         "{findings}"
     );
     assert!(
-        lines[3] == "#### Errors" && lines[5].starts_with("- ❌ spec.machineImages"),
+        lines[2] == "#### Errors" && lines[4].starts_with("- ❌ spec.machineImages"),
         "{findings}"
     );
     assert!(
@@ -568,7 +568,7 @@ fn long_error_lists_are_truncated() {
     let findings = text(&old, &new, &with, &["--max-impacts", "1"]);
     assert_eq!(findings.matches("rule: ").count(), 1, "{findings}");
     assert!(
-        findings.contains("more not shown (use --max-impacts 0 to show all) Changes"),
+        findings.contains("2 more not shown (use --max-impacts 0 to show all)"),
         "{findings}"
     );
     assert!(
@@ -645,7 +645,7 @@ fn unreadable_names_are_labelled() {
         let new = PROFILE.replacen(&format!("- {named}"), &format!("- {unreadable}"), 1);
         assert_ne!(new, PROFILE);
         for (old, new) in [(PROFILE, &*new), (&*new, PROFILE)] {
-            let output = text(old, new, &[], &[]);
+            let output = text(old, new, &[], &["--expand"]);
             assert!(
                 output.contains("image version of gardenlinux without a readable name"),
                 "{output}"
@@ -654,7 +654,7 @@ fn unreadable_names_are_labelled() {
     }
     let new = PROFILE.replace("regions:\n", "regions:\n  - {name: [x]}\n");
     assert_ne!(new, PROFILE);
-    let output = text(PROFILE, &new, &[], &[]);
+    let output = text(PROFILE, &new, &[], &["--expand"]);
     assert!(
         output.contains("added region without a readable name"),
         "{output}"
