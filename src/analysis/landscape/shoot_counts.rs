@@ -84,7 +84,7 @@ impl fmt::Display for ShootCounts {
         match (self.shoots_in_manifests + stored).saturating_sub(self.shoots) {
             0 => {}
             both if self.exports.len() > 1 => {
-                write!(f, ", {both} in both a manifest and an export")?
+                write!(f, ", {both} in both a manifest and an export")?;
             }
             both => write!(f, ", {both} in both")?,
         }

@@ -53,7 +53,8 @@ fn cells(page: &str, profile_table: usize) -> Vec<Vec<(String, String)>> {
     let table = format!(
         r#"(?s)<table class="sheet" data-sheet="{profile_table}"[^>]*>.*?<tbody>(.*?)</tbody>"#
     );
-    let cell = Regex::new(r#"(?s)<td class="(yes|mixed|no|wrong|hole)"[^>]*>(.*?)</td>"#).unwrap();
+    let cell =
+        Regex::new(r#"(?s)<td class="(yes|expired|mixed|no|wrong|hole)"[^>]*>(.*?)</td>"#).unwrap();
     let label = Regex::new(r#"<span class="flavor">.*?</span>"#).unwrap();
     let row = |row: &str| {
         let row = label.replace_all(row, "");

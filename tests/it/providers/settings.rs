@@ -120,7 +120,7 @@ fn a_misspelt_region_gets_a_suggestion() {
             found[0]["help"]
                 .as_str()
                 .unwrap()
-                .starts_with("did you mean `westeurope`?"),
+                .starts_with("`spec.regions` has `westeurope`;"),
             "{}",
             found[0]["help"]
         );

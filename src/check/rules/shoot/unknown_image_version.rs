@@ -22,7 +22,8 @@ pub(crate) fn report(
         let index = catalog.version(image, version);
         index.is_some_and(|index| catalog.matcher.current(index, catalog.now).is_active())
     };
-    let supported: Vec<&str> = supported.iter().copied().filter(is_active).collect();
+    let (supported, expired): (Vec<&str>, Vec<&str>) =
+        supported.iter().copied().partition(is_active);
     let names = || catalog.image_names();
     let (name, version) = (messages::quoted(image), view.quoted_value());
     let subject = if has_image {
@@ -41,18 +42,26 @@ pub(crate) fn report(
         None
     };
     let help = if has_image {
-        let names: Vec<String> = supported
-            .iter()
-            .map(|version| format!("{image}:{version}"))
-            .collect();
-        let compatible = messages::quoted_list(names.iter().map(String::as_str));
-        if compatible.is_empty() {
+        let list = |versions: &[&str]| {
+            let names = versions.iter().map(|version| format!("{image}:{version}"));
+            messages::quoted_list(names.collect::<Vec<_>>().iter().map(String::as_str))
+        };
+        let compatible = list(&supported);
+        let advice = if compatible.is_empty() {
             "the image currently has no version compatible with this pool".to_owned()
         } else {
             format!(
                 "{}versions compatible with this pool: {compatible}. You can also give only the major or \
                  major.minor version",
                 messages::did_you_mean(intended)
+            )
+        };
+        if expired.is_empty() {
+            advice
+        } else {
+            format!(
+                "{advice}. Avoid {}: expired or not released yet",
+                list(&expired)
             )
         }
     } else {

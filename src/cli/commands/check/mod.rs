@@ -127,17 +127,9 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
             .iter()
             .any(|landscape| landscape.old != landscape.new)
     {
-        requests.retain(|request| {
-            let mut names = loader
-                .reader
-                .landscapes()
-                .iter()
-                .map(|landscape| &landscape.name);
-            request
-                .landscape
-                .as_ref()
-                .is_none_or(|name| names.any(|other| other == name))
-        });
+        let landscapes = loader.reader.landscapes();
+        let is_known = |name: &String| landscapes.iter().any(|landscape| landscape.name == *name);
+        requests.retain(|request| request.landscape.as_ref().is_none_or(is_known));
         loader.reader.exports_mut().requests = requests;
         if let Some(failed) = check.find_failure(&loader, revisions, io) {
             result = failed;

@@ -152,6 +152,8 @@ fn assert_same_report(json: &Value, report: &str, context: &str) {
         "{context}"
     );
 
+    // The first line can end its count of accepted risks with a colon.
+    let report = report.replace("accepted risk: ", "");
     let mut names = Vec::new();
     let label = Regex::new(r" (?:rule: (\S+/[\w-]+)|risk: (\w+(?:, \w+)*))").unwrap();
     for finding in label.captures_iter(&report) {

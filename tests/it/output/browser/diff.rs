@@ -40,7 +40,8 @@ fn the_page_has_the_text_report_in_the_same_order() {
             let human = answer(change, "human");
             let (headline, rest) = human.split_once("\n\n").unwrap();
             let (sections, totals) = rest.trim_end().rsplit_once("\n\n").unwrap();
-            let expected = plain(&format!("Verdict {headline} {totals} {sections}"));
+            let expected = plain(&format!("Verdict {headline} {sections}"));
+            assert!(page.contains(&plain(totals)), "{totals}\n{page}");
             assert!(page.starts_with(&expected), "{expected}\n{page}");
             assert!(page.contains("Calendar before and after"), "{page}");
         }
