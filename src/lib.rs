@@ -29,6 +29,7 @@ pub mod check;
 pub mod cli;
 mod edit;
 pub mod gardener;
+mod host;
 pub mod ops;
 #[doc(hidden)]
 pub mod output;

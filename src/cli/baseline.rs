@@ -8,11 +8,12 @@ use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
-use crate::cli::paths::normalize_path;
+use crate::cli::inputs;
 use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::{LoadedConfig, relative_path};
-use crate::cli::{CliError, CliResult, Io, disk, inputs};
+use crate::host::paths::normalize_path;
+use crate::host::{CliError, CliResult, Io, disk};
 
 /// Returns the baseline path from the flags or the configuration, relative to `cwd`.
 pub(super) fn configured_path(

@@ -9,9 +9,10 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
-use crate::cli::paths::{find_checkout_root, normalize_path};
+use crate::cli::inputs;
 use crate::cli::repository::Confinement;
-use crate::cli::{CliError, CliResult, Io, inputs};
+use crate::host::paths::{find_checkout_root, normalize_path};
+use crate::host::{CliError, CliResult, Io};
 use crate::output::findings::{Checkout, FindingFormat};
 
 /// An output format and its file, or `None` for stdout.

@@ -12,9 +12,9 @@ use crate::base::model::cursor::Spanned;
 use crate::base::sort::StableSort as _;
 use crate::cli::flags::StoredArgs;
 use crate::cli::inputs::find_files;
-use crate::cli::paths::normalize_path;
 use crate::cli::repository::Confinement;
 use crate::cli::settings::LoadedConfig;
+use crate::host::paths::normalize_path;
 
 /// Where stored objects are read from.
 #[derive(Clone, Debug, PartialEq, Eq)]

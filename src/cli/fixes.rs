@@ -7,10 +7,10 @@ use crate::analysis::landscape::InputFile;
 use crate::base::source::{FileId, Sources};
 use crate::check::fix::{FixJob, FixResult, fix_applied};
 use crate::check::lint::{FixCounts, LintOutcome};
-use crate::cli::Io;
-use crate::cli::disk::describe_io_error;
 use crate::cli::edits::{FileEdits, PendingEdits, SourceEditError, print_diff, write_source};
 use crate::cli::runner::LoadedInputs;
+use crate::host::Io;
+use crate::host::disk::describe_io_error;
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
 pub(super) fn fixable_files(

@@ -7,8 +7,8 @@ use clap::{Args, ValueEnum};
 
 use crate::base::config::{Operation, Preview, ProviderRules};
 use crate::base::deployment::ApplyMode;
-use crate::cli::io::ColorChoice;
 use crate::cli::values::{self, TimeArg};
+use crate::host::io::ColorChoice;
 
 /// The default file name for stdin.
 pub(super) const STDIN: &str = "<stdin>";

@@ -10,9 +10,9 @@ use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
-use crate::cli::Io;
 use crate::cli::flags::STDIN;
 use crate::cli::inputs::UnreadablePath;
+use crate::host::Io;
 
 /// The number of errors printed per file. `cpcap lint` shows them all.
 const MAX_ERRORS_PER_FILE: usize = 3;

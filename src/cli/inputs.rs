@@ -15,14 +15,14 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
-use crate::cli::Io;
-use crate::cli::disk::{PERMISSION_DENIED, describe_io_error};
 use crate::cli::flags::InputArgs;
-use crate::cli::memory;
 use crate::cli::patches;
-use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::repository::{Confinement, skipped_tracked_files};
 use crate::cli::values;
+use crate::host::Io;
+use crate::host::disk::{PERMISSION_DENIED, describe_io_error};
+use crate::host::memory;
+use crate::host::paths::{matches_patterns, normalize_path};
 
 /// A path that could not be read.
 #[derive(Clone, Debug)]

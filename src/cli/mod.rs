@@ -1,34 +1,24 @@
 //! The command-line interface: arguments, file access, output streams and exit codes.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "only this layer accesses files, the clock and the environment"
-)]
+#![allow(clippy::disallowed_methods, reason = "commands read and write files")]
 
 mod args;
 mod baseline;
 mod commands;
 mod destination;
-mod disk;
 mod edits;
-mod error;
 mod exports;
 mod fixes;
 mod flags;
 mod help;
 mod input_errors;
 mod inputs;
-mod io;
 mod landscapes;
 pub(crate) mod lsp;
-mod memory;
 mod patches;
-mod paths;
 mod plugin;
 mod problems;
-mod process;
 mod profile_selection;
-mod progress;
 mod reader;
 mod repository;
 mod runner;
@@ -44,15 +34,15 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches};
 
+pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
-pub use io::{Exit, Io};
 
+use crate::host::{CliError, CliResult, disk, io, progress};
 use args::CliCommand;
 use commands::{
     add, check, completions, config, diff, explain, init, lint, maintain, man, match_, migrate,
     render, report, resolve, retire, rules, schema, table, uses, verbs,
 };
-use error::{CliError, CliResult};
 
 /// Runs cpcap with the arguments, streams, clock and environment of the process.
 #[must_use]

@@ -10,7 +10,7 @@ use crate::base::config::Preview;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::describe_uncertainty;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliResult, Exit, Io};
+use crate::host::{CliResult, Exit, Io};
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
 /// part of its verdict.

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use crate::base::source::Sources;
 use crate::cli::reader::InputReader;
-use crate::cli::{CliError, CliResult, Io, inputs, values};
+use crate::cli::{inputs, values};
+use crate::host::{CliError, CliResult, Io};
 
 /// The profiles that `--profile` selects.
 #[derive(Clone, Default)]

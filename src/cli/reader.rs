@@ -15,11 +15,11 @@ use crate::base::source::Sources;
 use crate::cli::exports::ExportPlan;
 use crate::cli::flags::InputArgs;
 use crate::cli::inputs::{self, UnreadablePath};
-use crate::cli::paths::normalize_path;
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::server::configure_server;
 use crate::cli::settings::{self, LoadedConfig};
-use crate::cli::{CliResult, Io};
+use crate::host::paths::normalize_path;
+use crate::host::{CliResult, Io};
 
 /// Reads input files according to the flags and the configuration file.
 #[derive(Clone)]

@@ -9,8 +9,9 @@ use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
 use crate::cli::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Io, values};
+use crate::cli::values;
 use crate::gardener::matching::NamePattern;
+use crate::host::{CliError, CliResult, Io};
 
 /// Selects Shoots by name.
 #[derive(Clone, Debug, Default, Args)]

@@ -7,8 +7,8 @@ use std::io::{self, Write};
 
 use clap::ArgMatches;
 
-use super::{Exit, Io};
 use crate::base::source::is_invisible_or_control;
+use crate::host::{Exit, Io};
 
 /// The formats that can have colours and hyperlinks.
 const STYLED_FORMATS: [&str; 4] = ["compact", "human", "table", "text"];

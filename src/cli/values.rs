@@ -14,10 +14,10 @@ use crate::base::model::time::Time;
 use crate::base::source::LONGEST;
 use crate::check::rules;
 use crate::check::rules::suggestions::{did_you_mean, selectors};
-use crate::cli::{CliError, CliResult};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
 use crate::gardener::shoot::validation::NEWEST_KUBERNETES_MINOR;
+use crate::host::{CliError, CliResult};
 use crate::output::views::verbs::RbacSubject;
 
 /// An invalid option value.

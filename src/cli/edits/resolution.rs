@@ -12,8 +12,8 @@ use crate::base::model::object::GROUP;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::cli::landscapes::{LandscapePreview, RenderedLandscape};
 use crate::cli::runner::LoadedInputs;
-use crate::cli::{CliError, Io};
 use crate::edit::{FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference};
+use crate::host::{CliError, Io};
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);

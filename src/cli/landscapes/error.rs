@@ -2,8 +2,8 @@
 
 use std::{fmt, io};
 
-use crate::cli::process::ProcessError;
 use crate::cli::repository::SkipReason;
+use crate::host::process::ProcessError;
 
 #[derive(Debug)]
 pub(in crate::cli) enum RenderError {

@@ -15,6 +15,7 @@ use crate::base::config::file::NAME;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::GROUP;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
+use crate::cli::inputs;
 use crate::cli::landscapes::content::contains_gardener_objects;
 use crate::cli::landscapes::error::{RenderError, SourceFailure};
 use crate::cli::landscapes::inventory::SourceInventory;
@@ -24,12 +25,12 @@ use crate::cli::landscapes::rendered::{object_label, split_documents, with_defau
 use crate::cli::landscapes::secrets::may_hold_secrets;
 use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::variables::Variables;
-use crate::cli::paths::matches_patterns;
 use crate::cli::repository::{
     FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
 };
 use crate::cli::settings::relative_path;
-use crate::cli::{CliError, CliResult, inputs};
+use crate::host::paths::matches_patterns;
+use crate::host::{CliError, CliResult};
 use crate::ops::changed_files::{Definitions, RepeatedManifest};
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";

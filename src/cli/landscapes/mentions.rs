@@ -3,15 +3,15 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use crate::cli::CliResult;
 use crate::cli::landscapes::content::names_gardener_kind;
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::workspace::open_work_tree;
-use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::is_hidden;
+use crate::host::CliResult;
+use crate::host::paths::{matches_patterns, normalize_path};
 
 /// Returns the hidden manifests, patches and chart files in `directory` that contain `name`.
 pub(in crate::cli) fn find_unevaluated_mentions(

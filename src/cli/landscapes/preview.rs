@@ -8,7 +8,7 @@ use crate::cli::landscapes::LandscapeManifests;
 use crate::cli::landscapes::workspace::{Workspace, open_work_tree};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::FileTree;
-use crate::cli::{CliResult, Io};
+use crate::host::{CliResult, Io};
 
 /// The manifests of a landscape.
 #[derive(Default)]

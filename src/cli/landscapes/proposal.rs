@@ -11,7 +11,6 @@ use crate::analysis::messages::join_truncated;
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::cli::Io;
 use crate::cli::landscapes::content::{
     ObjectIdentity, object_identities, parse_documents, string_at,
 };
@@ -21,6 +20,7 @@ use crate::cli::landscapes::inventory::{SourceInventory, values_files};
 use crate::cli::landscapes::loader::{LoaderCache, ManifestLoader};
 use crate::cli::landscapes::render::RenderOptions;
 use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::host::Io;
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.

@@ -16,9 +16,9 @@ use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, ChartFiles, RenderInput, supported_kube_version};
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::secrets::{SecretWords, may_hold_secrets};
-use crate::cli::process::{ProcessError, ProcessLimits, capture_output};
 use crate::cli::repository::{FileTree, is_manifest_name, join_path, split_path};
-use crate::cli::{Io, disk};
+use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+use crate::host::{Io, disk};
 
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;

@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use crate::base::source::{FileId, Sources};
 use crate::cli::landscapes::loader::{LandscapeManifests, SKIPPED};
 use crate::cli::landscapes::workspace::{Workspace, open_work_tree};
-use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
-use crate::cli::{CliError, CliResult, Io};
+use crate::host::paths::normalize_path;
+use crate::host::{CliError, CliResult, Io};
 
 pub(in crate::cli) struct LandscapeSelection {
     pub sources: Sources,

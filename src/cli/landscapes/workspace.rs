@@ -19,10 +19,11 @@ use crate::cli::landscapes::loader::{
 use crate::cli::landscapes::removed::RemainingLandscape;
 use crate::cli::landscapes::render::RenderOptions;
 use crate::cli::landscapes::review::find_added_suppressions;
-use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{FileTree, Repository, is_hidden, is_within, join_path, split_path};
-use crate::cli::{CliError, CliResult, Io, settings};
+use crate::cli::settings;
+use crate::host::paths::normalize_path;
+use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
 
 const EMPTY_LANDSCAPE: &str = "input/empty-landscape";

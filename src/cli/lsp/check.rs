@@ -15,11 +15,11 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
 use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
-use crate::cli::io::system_time;
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::check::{FolderReport, SuccessCount};
 use crate::cli::values::TimeArg;
-use crate::cli::{Exit, Io};
+use crate::host::io::system_time;
+use crate::host::{Exit, Io};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || TimeArg::or_now(args.clock.now, system_time());

@@ -13,10 +13,11 @@ use crate::check::lint::{LintOutcome, lint_with_context};
 use crate::cli::inputs::{self, absolute_name};
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
-use crate::cli::paths::normalize_path;
 use crate::cli::runner::{InputRequest, LoadedInputs, Loader};
+use crate::cli::settings;
 use crate::cli::settings::LoadedConfig;
-use crate::cli::{Io, settings};
+use crate::host::Io;
+use crate::host::paths::normalize_path;
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
 
 /// The server's arguments and process environment.

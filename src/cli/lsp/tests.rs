@@ -13,8 +13,8 @@ use super::folder::ServerEnvironment;
 use super::server::LanguageServer;
 use super::uris;
 use crate::base::model::time::Time;
-use crate::cli::io::system_time;
 use crate::cli::lsp::features::READINGS;
+use crate::host::io::system_time;
 
 const PROFILE: &str = include_str!("../../../testdata/maintain/profile.yaml");
 const SHOOTS: &str = include_str!("../../../testdata/maintain/shoots.yaml");

@@ -1,7 +1,7 @@
 //! Finds the revision that a branch is compared with.
 
-use crate::cli::Io;
 use crate::cli::repository::git::{Commit, GitError, Repository};
+use crate::host::Io;
 
 /// The commit at which `HEAD` diverged from the branch that it will be merged into.
 pub(in crate::cli) struct BaseRevision {

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::process::{ChildStdin, ChildStdout, Stdio};
 
-use crate::cli::process::ChildGuard;
 use crate::cli::repository::git::Repository;
+use crate::host::process::ChildGuard;
 
 pub(super) struct BlobReader {
     pub repository: Repository,

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
-use crate::cli::paths::{find_checkout_root, normalize_path};
+use crate::host::paths::{find_checkout_root, normalize_path};
 
 /// The maximum number of symbolic links in one path, as on Linux.
 const MAX_LINKS: usize = 40;

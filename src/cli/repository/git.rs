@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use crate::cli::CliError;
-use crate::cli::process::{ProcessError, ProcessLimits, capture_output};
+use crate::host::CliError;
+use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 
 const LIMITS: ProcessLimits = ProcessLimits {
     timeout: Duration::from_secs(600),

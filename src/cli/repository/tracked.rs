@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use crate::cli::paths::find_checkout_root;
 use crate::cli::repository::git::tracked_ignored_files;
 use crate::cli::repository::{is_hidden, is_manifest_name};
+use crate::host::paths::find_checkout_root;
 
 /// Returns the tracked files in `root` that are not hidden and were not `visited`.
 ///

@@ -8,11 +8,12 @@ use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use crate::cli::paths::normalize_path;
-use crate::cli::process::ProcessError;
 use crate::cli::repository::blobs::BlobReader;
 use crate::cli::repository::{Confinement, is_manifest_name, is_within, split_path};
-use crate::cli::{disk, values};
+use crate::cli::values;
+use crate::host::disk;
+use crate::host::paths::normalize_path;
+use crate::host::process::ProcessError;
 
 /// Why the contents of a path are unavailable.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,11 +11,12 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::cli::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::cli::landscapes::{LandscapeManifests, select_landscapes};
-use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::FileTree;
-use crate::cli::{CliError, CliResult, Io, memory, settings};
+use crate::cli::settings;
+use crate::host::paths::{matches_patterns, normalize_path};
+use crate::host::{CliError, CliResult, Io, memory};
 
 /// The manifests of two revisions, as `check` and `diff` find them.
 #[derive(Clone, Default)]

@@ -20,7 +20,8 @@ use crate::cli::profile_selection::ProfileSelection;
 use crate::cli::reader::InputReader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, settings};
+use crate::cli::{baseline, input_errors, settings};
+use crate::host::{CliError, CliResult, Exit, Io, memory};
 
 pub(super) use loader::{Loader, RevisionManifests};
 pub(super) use sections::{for_each_landscape, require_one_landscape};

@@ -1,7 +1,7 @@
 //! Runs a command once for each landscape.
 
 use super::LoadedInputs;
-use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::host::{CliError, CliResult, Exit, Io};
 
 /// Fails if there are several landscapes, because `subject` applies to only one.
 pub(in crate::cli) fn require_one_landscape<'n>(

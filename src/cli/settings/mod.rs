@@ -19,10 +19,11 @@ use crate::base::model::cursor::Spanned;
 use crate::base::source::{FileId, LineColumn, Place, Sources, Span};
 use crate::check::lint;
 use crate::cli::flags::{ConfigFileArgs, ProviderArgs};
-use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
-use crate::cli::{CliError, CliResult, Io, inputs, values};
+use crate::cli::{inputs, values};
+use crate::host::paths::{matches_patterns, normalize_path};
+use crate::host::{CliError, CliResult, Io};
 
 /// The maximum size of a configuration file.
 const MAX_FILE_SIZE: u64 = 1 << 20;

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use super::LoadedConfig;
 use crate::base::model::cursor::Spanned;
 use crate::cli::flags::InputArgs;
-use crate::cli::paths::{find_checkout_root, normalize_path};
+use crate::cli::inputs;
 use crate::cli::repository::Confinement;
-use crate::cli::{CliError, CliResult, Io, inputs};
+use crate::host::paths::{find_checkout_root, normalize_path};
+use crate::host::{CliError, CliResult, Io};
 
 impl LoadedConfig {
     /// Fails if `with` or `stored` names a path outside the repository, unless a flag takes the

@@ -8,7 +8,7 @@ use crate::base::config::{GATES, Gates, gate_names, known_gate};
 use crate::base::deployment::SHOOT_GATES;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Sources;
-use crate::cli::{CliError, CliResult};
+use crate::host::{CliError, CliResult};
 
 /// Returns the release that the flags or the configuration file select.
 pub(in crate::cli) fn selected_release(

@@ -13,7 +13,8 @@ use crate::cli::edits::{
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Io, inputs, shoots, values};
+use crate::cli::{inputs, shoots, values};
+use crate::host::{CliError, CliResult, Io};
 use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
     add_version,

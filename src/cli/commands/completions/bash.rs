@@ -6,8 +6,8 @@ use std::io;
 use clap::Command;
 use clap_complete::engine;
 
-use crate::cli::Io;
 use crate::cli::commands::completions::quoting::{quote_for_bash, remove_quotes};
+use crate::host::Io;
 
 /// A completion request whose words have been rejoined.
 #[derive(Debug, Default)]

@@ -16,11 +16,11 @@ use crate::base::config::{GATES, NEWEST_MINOR};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
 use crate::check::rules;
-use crate::cli::Io;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
 use crate::cli::repository::ref_names;
 use crate::gardener::provider;
+use crate::host::Io;
 use crate::ops::assessment::DeniedKind;
 use crate::output::findings::FindingFormat;
 

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use clap::{Arg, Command};
 
 use crate::base::model::time::Time;
-use crate::cli::Io;
 use crate::cli::commands::completions::quoting::remove_quotes;
+use crate::host::Io;
 
 /// A command line that is being completed.
 pub(super) struct CommandLine {

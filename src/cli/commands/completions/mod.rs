@@ -16,7 +16,7 @@ use std::ffi::OsString;
 use clap::Command;
 use clap_complete::env::Shells;
 
-use crate::cli::{CliResult, Exit, Io};
+use crate::host::{CliResult, Exit, Io};
 
 use args::CompletionsArgs;
 

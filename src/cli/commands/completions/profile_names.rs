@@ -11,12 +11,12 @@ use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
-use crate::cli::Io;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::cli::flags::InputArgs;
 use crate::cli::reader::InputReader;
 use crate::gardener::matching::NamePattern;
+use crate::host::Io;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;

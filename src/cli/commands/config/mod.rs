@@ -14,7 +14,7 @@ use crate::base::yaml::{self, AnnotationStep};
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::server::{configure_server, selected_release};
 use crate::cli::settings::{self, LoadedConfig};
-use crate::cli::{CliResult, Exit, Io};
+use crate::host::{CliResult, Exit, Io};
 use crate::output::views::config::{self as view, Origin};
 
 use args::{ConfigArgs, ConfigFormat};

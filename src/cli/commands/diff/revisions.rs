@@ -7,11 +7,11 @@ use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
 use crate::cli::landscapes::{LandscapeManifests, Workspace};
-use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{Commit, FileTree, Repository};
 use crate::cli::runner::{Loader, RevisionManifests};
-use crate::cli::{CliError, CliResult, Io};
+use crate::host::paths::normalize_path;
+use crate::host::{CliError, CliResult, Io};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {

@@ -6,9 +6,9 @@ use std::io;
 
 use crate::analysis::messages::pluralize;
 use crate::base::config::file::NAME;
-use crate::cli::disk;
 use crate::cli::landscapes::propose_landscapes;
-use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::host::disk;
+use crate::host::{CliError, CliResult, Exit, Io};
 
 use args::InitArgs;
 

@@ -18,11 +18,10 @@ use crate::check::fix::FixJob;
 use crate::check::lint::LintOutcome;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::flags::OperationArg;
-use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
-use crate::cli::{
-    CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
-};
+use crate::cli::{baseline, fixes, input_errors, settings};
+use crate::host::progress;
+use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 
 use args::LintArgs;

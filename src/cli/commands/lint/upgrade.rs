@@ -10,7 +10,7 @@ use crate::check::lint::stored::{
 };
 use crate::check::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 use crate::cli::runner::LoadedInputs;
-use crate::cli::{CliError, CliResult, Io, progress};
+use crate::host::{CliError, CliResult, Io, progress};
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(

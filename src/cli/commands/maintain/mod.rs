@@ -20,7 +20,8 @@ use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::reader::InputReader;
 use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
+use crate::cli::{input_errors, shoots};
+use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::maintain::{
     self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
 };

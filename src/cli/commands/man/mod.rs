@@ -5,7 +5,7 @@ pub(in crate::cli) mod args;
 use clap::Command;
 
 use crate::base::model::spelling;
-use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::host::{CliError, CliResult, Exit, Io};
 
 use args::ManArgs;
 

@@ -21,10 +21,11 @@ use crate::base::source::{FileId, Sources};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
+use crate::cli::{input_errors, values};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName};
 use crate::gardener::provider::lookup::Catalog;
+use crate::host::{CliError, CliResult, Exit, Io};
 use crate::output::views::match_::{
     self as view, MatchDisplayOptions, MatchQuery, MatchView, QuietColumns,
 };

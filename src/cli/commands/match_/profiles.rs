@@ -12,8 +12,8 @@ use crate::base::source::Sources;
 use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::cli::profile_selection::ProfileSelection;
-use crate::cli::{CliError, CliResult, Io};
 use crate::gardener::matching::Matcher;
+use crate::host::{CliError, CliResult, Io};
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";

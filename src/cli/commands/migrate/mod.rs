@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, shoots};
+use crate::cli::shoots;
+use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
     plan_migration,

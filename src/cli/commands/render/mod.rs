@@ -20,10 +20,11 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::spelling;
 use crate::base::source::FileId;
 use crate::check::lint::{LintOutcome, LintRequest, describe_uncertainty};
+use crate::cli::input_errors;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::gardener::merge::DroppedVersions;
+use crate::host::{CliError, CliResult, Exit, Io};
 use crate::output::findings::rendered::{self as report, RenderOutput};
 use crate::output::views::render;
 

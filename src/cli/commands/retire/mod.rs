@@ -13,8 +13,9 @@ use crate::cli::edits::{
 use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
+use crate::cli::shoots;
 use crate::cli::values::{self, TimeArg};
-use crate::cli::{CliError, CliResult, Io, shoots};
+use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::ops::retire::{

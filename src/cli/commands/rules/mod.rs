@@ -3,7 +3,7 @@
 pub(in crate::cli) mod args;
 
 use crate::check::rules::{self, Rule};
-use crate::cli::{CliResult, Exit, Io};
+use crate::host::{CliResult, Exit, Io};
 use crate::output::TerminalOptions;
 use crate::output::views;
 

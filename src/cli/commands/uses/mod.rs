@@ -14,7 +14,7 @@ use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::{CliResult, Exit, Io, memory};
+use crate::host::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, UsesView};
 
 use args::{UsesArgs, UsesFormat};

@@ -9,9 +9,9 @@ use std::time::{Duration, Instant};
 use super::relay::StderrRelay;
 use crate::analysis::landscape::export::{ExportError, ExportReader};
 use crate::base::model::object::GROUP;
-use crate::cli::Io;
 use crate::cli::flags::StoredArgs;
-use crate::cli::process::{ProcessError, stream_output};
+use crate::host::Io;
+use crate::host::process::{ProcessError, stream_output};
 
 const DEFAULT_TIMEOUT: u32 = 300;
 const SHOOTS: &str = "shoots";

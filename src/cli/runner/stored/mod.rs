@@ -11,10 +11,11 @@ use std::path::Path;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::config::file::{ManifestSource, NAME};
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence};
-use crate::cli::paths::normalize_path;
+use crate::cli::inputs;
 use crate::cli::reader::InputReader;
 use crate::cli::runner::{InputRequest, LoadedInputs, require_one_landscape};
-use crate::cli::{CliError, CliResult, Io, inputs};
+use crate::host::paths::normalize_path;
+use crate::host::{CliError, CliResult, Io};
 
 pub(super) use identity::NamedPaths;
 

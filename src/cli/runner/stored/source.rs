@@ -12,12 +12,13 @@ use crate::analysis::landscape::export::{
     ExportError, ExportFile, ExportReader, ExportSection, KnownRevisions, MAX_BYTES, merge_files,
 };
 use crate::base::deployment::OwnedObjectKey;
-use crate::cli::disk::describe_io_error;
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
+use crate::cli::inputs;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::Confinement;
 use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Io, inputs, memory, progress};
+use crate::host::disk::describe_io_error;
+use crate::host::{CliError, CliResult, Io, memory, progress};
 
 /// A file with one of these extensions, or that of a manifest, is never skipped.
 const EXPORT_EXTENSIONS: [&str; 3] = ["gz", "jsonl", "ndjson"];

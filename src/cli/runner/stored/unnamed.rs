@@ -2,8 +2,8 @@
 
 use super::source::unusable_export;
 use crate::analysis::landscape::export::{ExportError, ExportReader, KnownRevisions, is_export};
-use crate::cli::CliResult;
 use crate::cli::runner::LoadedInputs;
+use crate::host::CliResult;
 
 /// Fails if a file has a failure `Status` in place of objects. Files that the command validates are
 /// exempt, because it accounts for each of their documents.

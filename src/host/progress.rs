@@ -63,7 +63,7 @@ impl StatusLine {
 }
 
 /// Starts the status line, unless stderr is not an interactive terminal.
-pub(super) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<String>) {
+pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<String>) {
     let in_ci = env("CI").is_some_and(|value| !value.is_empty() && value != "false");
     if in_ci || !io::stderr().is_terminal() || env("TERM").as_deref() == Some("dumb") {
         return;
@@ -86,17 +86,17 @@ pub(super) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<St
 }
 
 /// Reports that `done` of `total` objects have been processed.
-pub(super) fn set_count(done: usize, total: usize) {
+pub(crate) fn set_count(done: usize, total: usize) {
     lock_status_line().count = (done, total);
 }
 
 /// Reports how many objects of an export have been read, or 0 when it has ended.
-pub(super) fn set_read_count(objects: usize) {
+pub(crate) fn set_read_count(objects: usize) {
     lock_status_line().objects_read = objects;
 }
 
 /// Removes the status line for the rest of the run.
-pub(super) fn end_status_line() {
+pub(crate) fn end_status_line() {
     let mut line = lock_status_line();
     line.active = false;
     line.clear(&mut io::stderr());
@@ -109,7 +109,7 @@ fn set_paused(paused: bool) {
 }
 
 /// Stdin. Pauses the status line, because the user may be typing or answering a login prompt.
-pub(super) struct ProcessStdin;
+pub(crate) struct ProcessStdin;
 
 impl Read for ProcessStdin {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
@@ -121,7 +121,7 @@ impl Read for ProcessStdin {
 }
 
 /// Stdout. The first write ends the status line, because a pager may now own the terminal.
-pub(super) struct ProcessStdout;
+pub(crate) struct ProcessStdout;
 
 impl Write for ProcessStdout {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
@@ -135,7 +135,7 @@ impl Write for ProcessStdout {
 }
 
 /// Stderr. The status line is redrawn below each complete message.
-pub(super) struct ProcessStderr;
+pub(crate) struct ProcessStderr;
 
 impl Write for ProcessStderr {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {

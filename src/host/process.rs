@@ -6,7 +6,7 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
-use crate::cli::disk;
+use crate::host::disk;
 
 /// The number of bytes kept from standard error.
 const MAX_STDERR: u64 = 8 << 10;
@@ -18,13 +18,13 @@ const SIGNAL_INTERVAL: Duration = Duration::from_millis(50);
 const GRACE_PERIOD: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ProcessLimits {
+pub(crate) struct ProcessLimits {
     pub timeout: Duration,
     pub max_output: u64,
 }
 
 #[derive(Debug)]
-pub(super) enum ProcessError {
+pub(crate) enum ProcessError {
     NotInstalled,
     TimedOut(Duration),
     TooMuchOutput,
@@ -58,7 +58,7 @@ impl From<io::Error> for ProcessError {
 }
 
 /// A child process that is killed when it is dropped.
-pub(super) struct ChildGuard(pub Child);
+pub(crate) struct ChildGuard(pub Child);
 
 impl Drop for ChildGuard {
     fn drop(&mut self) {
@@ -68,7 +68,7 @@ impl Drop for ChildGuard {
 }
 
 /// Runs `command` with `input` on standard input, and returns its standard output.
-pub(super) fn capture_output(
+pub(crate) fn capture_output(
     command: &mut Command,
     input: Vec<u8>,
     limits: ProcessLimits,
@@ -142,7 +142,7 @@ fn wait_for_success(
 /// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as
 /// they arrive. The program is killed `timeout` after `started`. Its failure, which has no message,
 /// takes precedence over that of `consume`.
-pub(super) fn stream_output<T, E>(
+pub(crate) fn stream_output<T, E>(
     command: &mut Command,
     (started, timeout): (Instant, Duration),
     relay: &mut dyn FnMut(&[u8]),

@@ -5,7 +5,7 @@ use std::path::{Component, Path, PathBuf};
 use ignore::gitignore::Gitignore;
 
 /// Whether `patterns` match `path` or one of its parent directories.
-pub(super) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
+pub(crate) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
     let path = normalize_path(path);
     !patterns.is_empty()
         && path.starts_with(patterns.path())
@@ -15,14 +15,14 @@ pub(super) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
 }
 
 /// Returns the root of the git checkout that contains `directory`.
-pub(super) fn find_checkout_root(directory: &Path) -> Option<&Path> {
+pub(crate) fn find_checkout_root(directory: &Path) -> Option<&Path> {
     directory
         .ancestors()
         .find(|path| path.join(".git").exists())
 }
 
 /// Removes `.` and `..` components without resolving symlinks.
-pub(super) fn normalize_path(path: &Path) -> PathBuf {
+pub(crate) fn normalize_path(path: &Path) -> PathBuf {
     let mut out = PathBuf::new();
     for part in path.components() {
         match part {

@@ -12,10 +12,10 @@ use std::sync::{Arc, OnceLock};
 
 use signal_hook::{consts, flag, low_level};
 
-pub(super) const PERMISSION_DENIED: &str = "permission denied for the current user";
+pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
 
 /// Formats an I/O error in lower case and without the error number.
-pub(super) fn describe_io_error(error: &io::Error) -> String {
+pub(crate) fn describe_io_error(error: &io::Error) -> String {
     if error.get_ref().is_none() && error.kind() == ErrorKind::PermissionDenied {
         return PERMISSION_DENIED.to_owned();
     }
@@ -28,7 +28,7 @@ pub(super) fn describe_io_error(error: &io::Error) -> String {
 }
 
 /// Formats the message for a failed write. `name` is the path as the user specified it.
-pub(super) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -> String {
+pub(crate) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -> String {
     let cause = match path.parent() {
         Some(dir) if error.kind() == ErrorKind::NotFound && !dir.exists() => {
             "its directory does not exist".to_owned()
@@ -42,7 +42,7 @@ pub(super) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -
 ///
 /// # Errors
 /// Fails if the file no longer contains `old`, or is not writable.
-pub(super) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
+pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
     // Modify the target of a symlink rather than the link.
     let path = path.canonicalize().map_err(explain_deleted)?;
     let metadata = fs::metadata(&path).map_err(explain_deleted)?;
@@ -78,7 +78,7 @@ fn explain_deleted(error: io::Error) -> io::Error {
 }
 
 /// Creates or replaces an output file. On error, an existing file is left unchanged.
-pub(super) fn write_output(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(crate) fn write_output(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if let Some(mut stream) = open_inherited_stream(path)? {
         return stream.write_all(bytes);
     }
@@ -191,7 +191,7 @@ fn overwrite_in_place(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<
 }
 
 /// Creates a file, and fails if it already exists.
-pub(super) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(crate) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
@@ -215,7 +215,7 @@ pub(super) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
 
 /// Writes a temporary file and renames it to `path`, replacing a symlink rather than its target.
 /// With `original`, copies its owner and mode, and syncs to disk before the rename.
-pub(super) fn write_atomically(
+pub(crate) fn write_atomically(
     path: &Path,
     bytes: &[u8],
     original: Option<&Metadata>,
@@ -301,7 +301,7 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, F
 }
 
 /// Whether `name` is the name of one of cpcap's temporary files.
-pub(super) fn is_temporary_file(name: &OsStr) -> bool {
+pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
     let middle = name
         .to_str()
         .and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
@@ -313,7 +313,7 @@ pub(super) fn is_temporary_file(name: &OsStr) -> bool {
 
 /// Handles SIGXFSZ, so that exceeding the file size limit is a write error. This must run at
 /// startup, because stdout may be a file.
-pub(super) fn handle_file_size_limit() {
+pub(crate) fn handle_file_size_limit() {
     #[cfg(unix)]
     drop(flag::register(
         consts::SIGXFSZ,
@@ -386,13 +386,13 @@ impl DeferredSignals {
 static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
 
 /// Whether a termination signal is waiting for [`with_signals_deferred`] to end.
-pub(super) fn has_deferred_signal() -> bool {
+pub(crate) fn has_deferred_signal() -> bool {
     let signals = SIGNALS.get();
     signals.is_some_and(|signals| signals.waiting.load(Ordering::SeqCst) != 0)
 }
 
 /// Creates a temporary directory that only the current user can enter.
-pub(super) fn create_private_directory() -> io::Result<tempfile::TempDir> {
+pub(crate) fn create_private_directory() -> io::Result<tempfile::TempDir> {
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
@@ -400,7 +400,7 @@ pub(super) fn create_private_directory() -> io::Result<tempfile::TempDir> {
 }
 
 /// Runs `work`, and only then acts on a termination signal. Calls can be nested.
-pub(super) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
+pub(crate) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
     let signals = SIGNALS.get_or_init(DeferredSignals::new);
     if !signals.idle.swap(false, Ordering::SeqCst) {
         return work();

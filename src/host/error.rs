@@ -3,15 +3,15 @@
 use std::error::Error;
 use std::{fmt, io};
 
-use crate::cli::disk;
-use crate::cli::io::{Exit, Io};
+use crate::host::disk;
+use crate::host::io::{Exit, Io};
 
 /// The result of a command, or of one of its steps.
-pub(super) type CliResult<T = Exit> = Result<T, CliError>;
+pub(crate) type CliResult<T = Exit> = Result<T, CliError>;
 
 /// An error that stops a command with exit code 2.
 #[derive(Debug)]
-pub(super) enum CliError {
+pub(crate) enum CliError {
     /// The arguments are invalid or conflict with each other.
     Usage(String),
     /// The configuration file, the baseline or the feature gates are invalid.

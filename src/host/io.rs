@@ -10,7 +10,7 @@ use serde::Serialize;
 use crate::base::model::time::Time;
 use crate::base::sanitize;
 use crate::base::source::{Place, Sources};
-use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
+use crate::host::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
 use crate::output::findings::{FindingDisplayOptions, write_fatal_error};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::{Document, TerminalOptions, json};
@@ -102,7 +102,7 @@ impl Io<'_> {
     }
 
     /// Returns the rendering options for stdout.
-    pub(super) fn render_options(&self, color: bool) -> TerminalOptions {
+    pub(crate) fn render_options(&self, color: bool) -> TerminalOptions {
         TerminalOptions {
             width: self.columns(),
             color,
@@ -111,17 +111,17 @@ impl Io<'_> {
 
     /// Returns the maximum line width. Without a terminal it is fixed, so that output is
     /// reproducible.
-    pub(super) fn columns(&self) -> usize {
+    pub(crate) fn columns(&self) -> usize {
         self.width.unwrap_or(100).max(MIN_WIDTH)
     }
 
     /// Whether none of `paths` names a file or a glob.
-    pub(super) fn are_directories(&self, paths: &[PathBuf]) -> bool {
+    pub(crate) fn are_directories(&self, paths: &[PathBuf]) -> bool {
         paths.iter().all(|path| self.cwd.join(path).is_dir())
     }
 
     /// Renders a document for stdout.
-    pub(super) fn render(
+    pub(crate) fn render(
         &self,
         document: Document,
         quiet: bool,
@@ -132,7 +132,7 @@ impl Io<'_> {
     }
 
     /// Prints an error with a source excerpt to stderr.
-    pub(super) fn print_excerpt(
+    pub(crate) fn print_excerpt(
         &mut self,
         title: &str,
         message: &str,
@@ -157,12 +157,12 @@ impl Io<'_> {
     }
 
     /// Prints `value` to stdout as JSON.
-    pub(super) fn print_json(&mut self, value: &impl Serialize) -> io::Result<()> {
+    pub(crate) fn print_json(&mut self, value: &impl Serialize) -> io::Result<()> {
         json::write(value, self.stdout)
     }
 
     /// Prints an indented line below the previous message on stderr.
-    pub(super) fn print_detail(&mut self, text: &str) {
+    pub(crate) fn print_detail(&mut self, text: &str) {
         drop(writeln!(
             self.stderr,
             "  {}",
@@ -222,7 +222,7 @@ impl Write for ClosableStream<'_> {
 }
 
 /// Lets `run` continue after a pipe closes, as in `| head`, so that it reaches its exit code.
-pub(super) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+pub(crate) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     run(&mut Io {
         stdin: &mut *io.stdin,
         stdout: &mut ClosableStream::new(&mut *io.stdout),
@@ -233,7 +233,7 @@ pub(super) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>)
 }
 
 /// Returns the current system time.
-pub(super) fn system_time() -> Time {
+pub(crate) fn system_time() -> Time {
     let seconds = SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .map_or(0, |since| since.as_secs());
@@ -241,7 +241,7 @@ pub(super) fn system_time() -> Time {
 }
 
 /// Runs with the process's own streams, clock and environment.
-pub(super) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+pub(crate) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     // Not locked: the language server reads on a thread of its own.
     let mut stdout = std::io::BufWriter::new(ProcessStdout);
     let stdout_terminal = std::io::stdout().is_terminal();

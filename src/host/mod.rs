@@ -1,0 +1,17 @@
+//! The process's surroundings: streams, clock, environment, files and subprocesses.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this layer and those above it access files, the clock and the environment"
+)]
+
+pub(crate) mod disk;
+mod error;
+pub(crate) mod io;
+pub(crate) mod memory;
+pub(crate) mod paths;
+pub(crate) mod process;
+pub(crate) mod progress;
+
+pub(crate) use error::{CliError, CliResult};
+pub(crate) use io::{Exit, Io};
