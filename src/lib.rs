@@ -33,6 +33,7 @@ mod host;
 pub mod ops;
 #[doc(hidden)]
 pub mod output;
+mod sources;
 
 mod compat;
 

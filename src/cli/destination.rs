@@ -9,11 +9,11 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
-use crate::cli::inputs;
-use crate::cli::repository::Confinement;
 use crate::host::paths::{find_checkout_root, normalize_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::output::findings::{Checkout, FindingFormat};
+use crate::sources::inputs;
+use crate::sources::repository::Confinement;
 
 /// An output format and its file, or `None` for stdout.
 #[derive(Clone, Debug, PartialEq, Eq)]

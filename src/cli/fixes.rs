@@ -8,9 +8,9 @@ use crate::base::source::{FileId, Sources};
 use crate::check::fix::{FixJob, FixResult, fix_applied};
 use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::edits::{FileEdits, PendingEdits, SourceEditError, print_diff, write_source};
-use crate::cli::runner::LoadedInputs;
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
+use crate::sources::runner::LoadedInputs;
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
 pub(super) fn fixable_files(

@@ -3,30 +3,17 @@
 #![allow(clippy::disallowed_methods, reason = "commands read and write files")]
 
 mod args;
-mod baseline;
 mod commands;
 mod destination;
 mod edits;
-mod exports;
 mod fixes;
-mod flags;
 mod help;
-mod input_errors;
-mod inputs;
-mod landscapes;
 pub(crate) mod lsp;
-mod patches;
 mod plugin;
 mod problems;
-mod profile_selection;
-mod reader;
-mod repository;
-mod runner;
-mod settings;
 mod shoot_selection;
 mod shoots;
 mod terminal_guard;
-mod values;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

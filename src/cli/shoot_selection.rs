@@ -8,10 +8,10 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
-use crate::cli::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::values;
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
+use crate::sources::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use crate::sources::values;
 
 /// Selects Shoots by name.
 #[derive(Clone, Debug, Default, Args)]

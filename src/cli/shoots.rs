@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Sources;
-use crate::cli::input_errors;
 use crate::gardener::shoot::ShootError;
 use crate::host::{Exit, Io};
+use crate::sources::input_errors;
 
 /// Prints the decoding errors of `profiles` and their parents, once per object.
 pub(super) fn print_profile_decoding_errors(

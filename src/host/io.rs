@@ -27,6 +27,7 @@ pub enum ColorChoice {
     Never,
 }
 
+/// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
     /// Exit code 0: no problems were found.
@@ -52,6 +53,7 @@ impl Exit {
         }
     }
 
+    /// Returns the exit code of the process.
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
@@ -64,13 +66,17 @@ impl Exit {
 
 /// The streams, clock and environment that a command uses.
 pub struct Io<'a> {
+    /// Supplies the input named `-`.
     pub stdin: &'a mut dyn Read,
+    /// Receives the report.
     pub stdout: &'a mut dyn Write,
     /// Receives errors, warnings and status messages.
     pub stderr: &'a mut dyn Write,
+    /// Looks up an environment variable.
     pub env: &'a dyn Fn(&str) -> Option<String>,
     /// The base directory for relative paths.
     pub cwd: PathBuf,
+    /// The current time.
     pub now: Time,
     /// Whether standard output is a terminal.
     pub stdout_terminal: bool,

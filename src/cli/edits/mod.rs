@@ -16,18 +16,18 @@ use crate::analysis::messages;
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
-use crate::cli::flags::{
-    ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
-};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::settings::args::GateArgs;
-use crate::cli::values::TimeArg;
 use crate::edit::{FileTexts, find_secret_lines, unified_diff};
 use crate::host::disk::{replace_input, with_signals_deferred};
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
+use crate::sources::flags::{
+    ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
+};
+use crate::sources::runner::{self, InputRequest, LoadedInputs};
+use crate::sources::settings::args::GateArgs;
+use crate::sources::values::TimeArg;
 
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};

@@ -10,10 +10,10 @@ use super::PendingEdits;
 use crate::analysis::messages;
 use crate::base::model::object::GROUP;
 use crate::base::source::{Embedding, FileId, Source, Sources};
-use crate::cli::landscapes::{LandscapePreview, RenderedLandscape};
-use crate::cli::runner::LoadedInputs;
 use crate::edit::{FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference};
 use crate::host::{CliError, Io};
+use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::sources::runner::LoadedInputs;
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);

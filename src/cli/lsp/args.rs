@@ -2,8 +2,8 @@
 
 use clap::Args;
 
-use crate::cli::flags::{ClockArgs, InputArgs, PreviewArgs};
-use crate::cli::settings::args::SettingsArgs;
+use crate::sources::flags::{ClockArgs, InputArgs, PreviewArgs};
+use crate::sources::settings::args::SettingsArgs;
 
 /// Run the language server.
 ///

@@ -17,9 +17,9 @@ use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::check::{FolderReport, SuccessCount};
-use crate::cli::values::TimeArg;
 use crate::host::io::system_time;
 use crate::host::{Exit, Io};
+use crate::sources::values::TimeArg;
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || TimeArg::or_now(args.clock.now, system_time());

@@ -9,8 +9,8 @@ use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
 use crate::cli::lsp::features::{self, PositionEncoding};
-use crate::cli::repository::Confinement;
-use crate::cli::settings::validate_config;
+use crate::sources::repository::Confinement;
+use crate::sources::settings::validate_config;
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {

@@ -10,15 +10,15 @@ use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::decode_text;
 use crate::check::fix::{FixJob, fix};
 use crate::check::lint::{LintOutcome, lint_with_context};
-use crate::cli::inputs::{self, absolute_name};
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
-use crate::cli::runner::{InputRequest, LoadedInputs, Loader};
-use crate::cli::settings;
-use crate::cli::settings::LoadedConfig;
 use crate::host::Io;
 use crate::host::paths::normalize_path;
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
+use crate::sources::inputs::{self, absolute_name};
+use crate::sources::runner::{InputRequest, LoadedInputs, Loader};
+use crate::sources::settings;
+use crate::sources::settings::LoadedConfig;
 
 /// The server's arguments and process environment.
 #[derive(Clone, Copy)]

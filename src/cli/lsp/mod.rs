@@ -27,9 +27,9 @@ use std::time::Duration;
 
 use lsp_server::Message;
 
-use crate::cli::values::TimeArg;
 use crate::host::io::system_time;
 use crate::host::{Exit, Io, disk};
+use crate::sources::values::TimeArg;
 use args::LspArgs;
 use folder::ServerEnvironment;
 use framing::IncomingFrame;

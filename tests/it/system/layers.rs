@@ -39,8 +39,8 @@ fn modules() -> BTreeMap<String, String> {
 }
 
 /// Each layer may import only those before it.
-const LAYERS: [&str; 9] = [
-    "base", "gardener", "analysis", "edit", "check", "ops", "output", "host", "cli",
+const LAYERS: [&str; 10] = [
+    "base", "gardener", "analysis", "edit", "check", "ops", "output", "host", "sources", "cli",
 ];
 
 /// The source of a module without comments and unit tests.

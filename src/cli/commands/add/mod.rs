@@ -12,8 +12,7 @@ use crate::cli::edits::{
     EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::{inputs, shoots, values};
+use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
@@ -23,6 +22,8 @@ use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
 use crate::output::views::diff::EditEffects;
+use crate::sources::runner::{InputRequest, LoadedInputs};
+use crate::sources::{inputs, values};
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 

@@ -8,11 +8,13 @@ use glob::{MatchOptions, Pattern};
 use crate::analysis::landscape::export::{HEAD_BYTES, MAX_BYTES, decode_head, is_export};
 use crate::base::config::file::Configuration;
 use crate::base::model::cursor::Spanned;
-use crate::cli::exports::{ExportOrigin, ExportPlan, ExportRequest, Precedence, is_documentation};
-use crate::cli::landscapes::Workspace;
-use crate::cli::repository::{Confinement, FileTree, is_manifest_name, split_path};
-use crate::cli::{inputs, settings};
 use crate::ops::changed_files::PolicyChange;
+use crate::sources::exports::{
+    ExportOrigin, ExportPlan, ExportRequest, Precedence, is_documentation,
+};
+use crate::sources::landscapes::Workspace;
+use crate::sources::repository::{Confinement, FileTree, is_manifest_name, split_path};
+use crate::sources::{inputs, settings};
 
 /// What a change does to the exports that the check reads.
 #[derive(Default)]

@@ -7,7 +7,6 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
-use crate::cli::repository::{FileTree, is_manifest_name};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io, disk};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
@@ -15,6 +14,7 @@ use crate::output::json;
 use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
 use crate::output::views::check::CheckReport;
 use crate::output::views::diff::ReportExtent;
+use crate::sources::repository::{FileTree, is_manifest_name};
 
 /// Fails if an output file is a YAML file, or a JSON file of the base revision.
 pub(super) fn reject_overwriting_inputs(

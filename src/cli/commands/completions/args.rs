@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::IgnoredQuietArgs;
+use crate::sources::flags::IgnoredQuietArgs;
 
 /// Print a shell completion script.
 ///

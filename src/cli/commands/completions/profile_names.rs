@@ -13,10 +13,10 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::quoting::is_plain;
-use crate::cli::flags::InputArgs;
-use crate::cli::reader::InputReader;
 use crate::gardener::matching::NamePattern;
 use crate::host::Io;
+use crate::sources::flags::InputArgs;
+use crate::sources::reader::InputReader;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;

@@ -2,8 +2,8 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::ConfigFileArgs;
-use crate::cli::settings::args::SettingsArgs;
+use crate::sources::flags::ConfigFileArgs;
+use crate::sources::settings::args::SettingsArgs;
 
 /// Show the effective configuration.
 ///

@@ -11,11 +11,11 @@ use crate::base::model::cursor::Spanned;
 use crate::base::sanitize;
 use crate::base::source::{Sources, Span};
 use crate::base::yaml::{self, AnnotationStep};
-use crate::cli::settings::args::SettingsArgs;
-use crate::cli::settings::server::{configure_server, selected_release};
-use crate::cli::settings::{self, LoadedConfig};
 use crate::host::{CliResult, Exit, Io};
 use crate::output::views::config::{self as view, Origin};
+use crate::sources::settings::args::SettingsArgs;
+use crate::sources::settings::server::{configure_server, selected_release};
+use crate::sources::settings::{self, LoadedConfig};
 
 use args::{ConfigArgs, ConfigFormat};
 

@@ -6,12 +6,12 @@ use std::path::PathBuf;
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::cli::landscapes::{LandscapeManifests, Workspace};
-use crate::cli::reader::InputReader;
-use crate::cli::repository::{Commit, FileTree, Repository};
-use crate::cli::runner::{Loader, RevisionManifests};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
+use crate::sources::landscapes::{LandscapeManifests, Workspace};
+use crate::sources::reader::InputReader;
+use crate::sources::repository::{Commit, FileTree, Repository};
+use crate::sources::runner::{Loader, RevisionManifests};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {

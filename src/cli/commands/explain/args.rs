@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::cli::flags::DisplayArgs;
+use crate::sources::flags::DisplayArgs;
 
 /// Show the documentation of a lint rule or a risk.
 ///

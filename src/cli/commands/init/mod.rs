@@ -6,9 +6,9 @@ use std::io;
 
 use crate::analysis::messages::pluralize;
 use crate::base::config::file::NAME;
-use crate::cli::landscapes::propose_landscapes;
 use crate::host::disk;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::sources::landscapes::propose_landscapes;
 
 use args::InitArgs;
 

@@ -17,12 +17,13 @@ use crate::check::apply::lint_applied;
 use crate::check::fix::FixJob;
 use crate::check::lint::LintOutcome;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
-use crate::cli::flags::OperationArg;
-use crate::cli::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
-use crate::cli::{baseline, fixes, input_errors, settings};
+use crate::cli::fixes;
 use crate::host::progress;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
+use crate::sources::flags::OperationArg;
+use crate::sources::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
+use crate::sources::{baseline, input_errors, settings};
 
 use args::LintArgs;
 

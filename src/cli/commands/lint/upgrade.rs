@@ -9,8 +9,8 @@ use crate::check::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
 use crate::check::lint::{LintOutcome, sort_findings, take_upgrade_findings};
-use crate::cli::runner::LoadedInputs;
 use crate::host::{CliError, CliResult, Io, progress};
+use crate::sources::runner::LoadedInputs;
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(

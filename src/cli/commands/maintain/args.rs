@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::cli::commands::retire::args::GroupBy;
-use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
-use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::shoot_selection::ShootArgs;
-use crate::cli::values::{self, TimeArg};
+use crate::sources::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
+use crate::sources::settings::args::ReleaseArgs;
+use crate::sources::values::{self, TimeArg};
 
 /// Simulate automatic and forced Shoot upgrades.
 ///

@@ -15,18 +15,19 @@ use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::retire::args::GroupBy;
-use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::reader::InputReader;
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::values::TimeArg;
-use crate::cli::{input_errors, shoots};
+use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::maintain::{
     self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
 };
 use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
+use crate::sources::flags::DisplayArgs;
+use crate::sources::input_errors;
+use crate::sources::reader::InputReader;
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::sources::values::TimeArg;
 
 use args::{MaintainArgs, MaintainFormat};
 

@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::cli::flags::IgnoredQuietArgs;
+use crate::sources::flags::IgnoredQuietArgs;
 
 /// Print a man page.
 #[derive(Debug, Args)]

@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
 
-use crate::cli::flags::{
+use crate::gardener::matching::{NamePattern, Query, VersionPattern};
+use crate::sources::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
-use crate::cli::settings::args::ReleaseArgs;
-use crate::cli::values::ImageSelector;
-use crate::gardener::matching::{NamePattern, Query, VersionPattern};
+use crate::sources::settings::args::ReleaseArgs;
+use crate::sources::values::ImageSelector;
 
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...

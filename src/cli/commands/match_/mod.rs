@@ -19,9 +19,6 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::values::TimeArg;
-use crate::cli::{input_errors, values};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName};
 use crate::gardener::provider::lookup::Catalog;
@@ -29,6 +26,9 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::output::views::match_::{
     self as view, MatchDisplayOptions, MatchQuery, MatchView, QuietColumns,
 };
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::sources::values::TimeArg;
+use crate::sources::{input_errors, values};
 
 use args::{MatchArgs, MatchFormat};
 

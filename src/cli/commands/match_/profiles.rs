@@ -11,9 +11,9 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
-use crate::cli::profile_selection::ProfileSelection;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
+use crate::sources::profile_selection::ProfileSelection;
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";

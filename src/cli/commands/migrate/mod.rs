@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 
 use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::migrate::{
@@ -14,6 +13,7 @@ use crate::ops::migrate::{
     plan_migration,
 };
 use crate::output::views::migrate as view;
+use crate::sources::runner::{InputRequest, LoadedInputs};
 
 use args::{MigrateArgs, MigrateFormat};
 

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::analysis::resolution::rendered::RenderShape;
-use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::settings::args::GateArgs;
+use crate::sources::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
+use crate::sources::flags::{InputArgs, ProviderArgs};
+use crate::sources::settings::args::GateArgs;
 
 /// Merge NamespacedCloudProfiles with their parents.
 ///

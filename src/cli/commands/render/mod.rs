@@ -20,13 +20,13 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::spelling;
 use crate::base::source::FileId;
 use crate::check::lint::{LintOutcome, LintRequest, describe_uncertainty};
-use crate::cli::input_errors;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::gardener::merge::DroppedVersions;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::output::findings::rendered::{self as report, RenderOutput};
 use crate::output::views::render;
+use crate::sources::input_errors;
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{RenderArgs, RenderFormat};
 

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use crate::cli::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
-use crate::cli::settings::args::SettingsArgs;
+use crate::sources::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
+use crate::sources::settings::args::SettingsArgs;
 
 /// Generate an HTML report for a set of profiles.
 ///

@@ -16,14 +16,14 @@ use crate::base::source::Sources;
 use crate::check::apply::StoredForms;
 use crate::check::lint::describe_uncertainty;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::repository::Confinement;
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::cli::settings;
 use crate::host::{CliError, CliResult, Exit, Io, progress};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
 use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
+use crate::sources::repository::Confinement;
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::sources::settings;
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;

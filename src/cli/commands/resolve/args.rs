@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{
+use crate::cli::shoot_selection::ShootArgs;
+use crate::sources::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
     ProviderArgs,
 };
-use crate::cli::settings::args::GateArgs;
-use crate::cli::shoot_selection::ShootArgs;
+use crate::sources::settings::args::GateArgs;
 
 /// Show Shoots after defaulting.
 ///

@@ -7,14 +7,14 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
-use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::Document;
 use crate::output::views::resolve as view;
+use crate::sources::flags::DisplayArgs;
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{ResolveArgs, ResolveFormat};
 

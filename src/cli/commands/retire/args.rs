@@ -3,8 +3,8 @@
 use clap::{Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
-use crate::cli::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::cli::values::{self, TimeArg};
+use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use crate::sources::values::{self, TimeArg};
 
 /// Deprecate and remove a version or machine type.
 ///

@@ -10,11 +10,8 @@ use crate::base::model::time::Time;
 use crate::cli::edits::{
     EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
-use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::shoots;
-use crate::cli::values::{self, TimeArg};
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, list_edit_targets};
@@ -25,6 +22,9 @@ use crate::ops::retire::{
 use crate::output::views::diff::EditEffects;
 use crate::output::views::retire::{Notifications, RetireReport};
 use crate::output::{Document, json};
+use crate::sources::landscapes::find_unevaluated_mentions;
+use crate::sources::runner::{InputRequest, LoadedInputs};
+use crate::sources::values::{self, TimeArg};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 

@@ -2,8 +2,8 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::DisplayArgs;
-use crate::cli::values;
+use crate::sources::flags::DisplayArgs;
+use crate::sources::values;
 
 /// List the lint rules.
 #[derive(Debug, Args)]

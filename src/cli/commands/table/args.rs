@@ -6,14 +6,14 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum};
 
 use crate::base::model::lifecycle::Classification;
-use crate::cli::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
-};
-use crate::cli::settings::args::ReleaseArgs;
-use crate::cli::values::{self, ImageSelector};
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::ops::table::{TableFilters, TableKind};
+use crate::sources::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
+};
+use crate::sources::settings::args::ReleaseArgs;
+use crate::sources::values::{self, ImageSelector};
 
 /// Show a compatibility or availability matrix.
 ///

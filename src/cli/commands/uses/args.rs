@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
-use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::shoot_selection::ShootArgs;
 use crate::output::views::uses::UsageFilter;
+use crate::sources::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
+use crate::sources::settings::args::ReleaseArgs;
 
 /// Show which Shoots use each version and machine type.
 ///

@@ -13,9 +13,9 @@ use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, UsesView};
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{UsesArgs, UsesFormat};
 

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{DisplayArgs, InputArgs, ProfileArgs};
-use crate::cli::settings::args::ReleaseArgs;
-use crate::cli::values;
 use crate::output::views::verbs::RbacSubject;
+use crate::sources::flags::{DisplayArgs, InputArgs, ProfileArgs};
+use crate::sources::settings::args::ReleaseArgs;
+use crate::sources::values;
 
 /// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///

@@ -7,13 +7,13 @@ use crate::analysis::landscape::parse_files;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
-use crate::cli::input_errors;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::cli::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::gardener::merge;
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::output::json;
 use crate::output::views::verbs::{self as table, RbacSubject, RequiredVerbs};
+use crate::sources::input_errors;
+use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{VerbsArgs, VerbsFormat};
 

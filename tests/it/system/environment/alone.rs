@@ -174,9 +174,9 @@ fn sources_start_git_and_open_no_connection() {
     assert_eq!(
         starts,
         [
-            "src/cli/landscapes/render.rs: program",
-            "src/cli/repository/git.rs: \"git\"",
-            "src/cli/runner/stored/live.rs: \"kubectl\""
+            "src/sources/landscapes/render.rs: program",
+            "src/sources/repository/git.rs: \"git\"",
+            "src/sources/runner/stored/live.rs: \"kubectl\""
         ]
     );
 }

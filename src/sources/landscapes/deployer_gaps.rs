@@ -1,0 +1,238 @@
+//! Finds the Flux, Argo CD and helmfile definitions whose effect on Gardener objects is unknown.
+
+use crate::base::yaml::{self, YamlDocument};
+use crate::sources::landscapes::content::parse_documents;
+use crate::sources::landscapes::deployers::{Deployer, DeployerKind};
+use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
+use crate::sources::landscapes::inventory::{SourceInventory, has_file_in, values_files};
+use crate::sources::landscapes::loader::{ManifestLoader, Revision};
+use crate::sources::repository::{FileTree, is_within, split_path};
+
+impl ManifestLoader<'_> {
+    /// `skips_flux` is set if a landscape that was not loaded may have followed Flux.
+    pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
+        let revisions = self.revisions();
+        let inventories: Vec<_> = revisions
+            .iter()
+            .map(|revision| self.inventory(*revision, ""))
+            .collect();
+        for (side, (&revision, inventory)) in revisions.iter().zip(&inventories).enumerate() {
+            let other = revisions.get(1 - side).zip(inventories.get(1 - side));
+            let other = other.map(|(other, inventory)| (other.tree, &**inventory));
+            for deployer in &inventory.deployers {
+                let is_read = self.cache.flux_paths.contains(&deployer.file);
+                let has_inputs = |target: &String| {
+                    has_file_in(&self.cache.loaded_paths, target)
+                        || has_file_in(&self.cache.rendered_paths, target)
+                };
+                let is_in_scope = is_read
+                    || search.mode != LoadMode::Selected
+                    || deployer.targets.iter().any(has_inputs)
+                        && !(skips_flux && deployer.kind.is_flux());
+                if !is_in_scope || !is_within(&deployer.file, search.directory) {
+                    continue;
+                }
+                if !revision.is_head && !deployer.targets.is_empty() {
+                    self.find_missing_target(deployer, &inventories[0], search);
+                }
+                if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
+                    self.add_deployer_gaps(deployer, (revision, inventory), other, search);
+                } else if search.mode != LoadMode::Selected {
+                    self.find_unread_values(deployer, inventory, search);
+                }
+            }
+        }
+    }
+
+    /// Reports the changed files that may define a ConfigMap or Secret which was not found.
+    fn find_unread_values(
+        &mut self,
+        deployer: &Deployer,
+        inventory: &SourceInventory,
+        search: GapSearch<'_>,
+    ) {
+        for name in &deployer.value_objects {
+            for file in inventory.files_defining(name) {
+                if self.cache.missing_value_objects.contains(name)
+                    && !self.cache.flux_paths.contains(file)
+                    && self.base.is_some()
+                    && self.has_changed_data(file)
+                {
+                    let problem = format!(
+                        "may have values for {}, but Flux does not deploy it",
+                        deployer.describe()
+                    );
+                    let help = "include it in a Flux Kustomization of that cluster";
+                    self.add_gap(file, &problem, help, search.selects(file));
+                }
+            }
+        }
+    }
+
+    /// A misspelled path or a syntax error would otherwise look like a removal of the objects.
+    fn find_missing_target(
+        &mut self,
+        previous: &Deployer,
+        head: &SourceInventory,
+        search: GapSearch<'_>,
+    ) {
+        let text = self.head.read_lossy(&previous.file);
+        let (subject, is_selected) = (previous.describe(), search.selects(&previous.file));
+        if self.is_changed(&previous.file)
+            && head
+                .deployers_named(previous.kind, &previous.name)
+                .next()
+                .is_none()
+            && !yaml::read(&text).iter().all(YamlDocument::readable)
+        {
+            let problem = format!("had {subject}, and is not valid YAML");
+            self.add_gap(&previous.file, &problem, "correct the syntax", is_selected);
+        }
+        let key = (previous.kind, previous.name.clone(), previous.file.clone());
+        if let Some(target) = head.missing_targets.get(&key) {
+            let problem = format!("has {subject}, whose path `{target}` is not in the repository");
+            self.add_gap(&previous.file, &problem, "correct the path", is_selected);
+        }
+    }
+
+    /// A file that a landscape passes to Helm can also set the parameters of an ApplicationSet.
+    fn find_changed_parameters(
+        &mut self,
+        deployer: &Deployer,
+        files: &[&str],
+        search: GapSearch<'_>,
+    ) {
+        let (Some(base), parameters) = (self.base, deployer.list_parameters()) else {
+            return;
+        };
+        for file in files.iter().filter(|_| !parameters.is_empty()) {
+            if !self.cache.values_paths.contains(*file)
+                || !self.is_changed(file)
+                || self.is_excluded(file)
+            {
+                continue;
+            }
+            let read = |tree: &FileTree| parse_documents(&tree.read_lossy(file)).pop();
+            let Some((old, new)) = read(base).zip(read(self.head)) else {
+                continue;
+            };
+            if let Some(pointer) = parameters
+                .iter()
+                .find(|key| old.pointer(key) != new.pointer(key))
+            {
+                let problem = format!(
+                    "changes the parameter `{}` of {}, which was not rendered",
+                    pointer[1..].replace('/', "."),
+                    deployer.describe()
+                );
+                let help = "check what the generated Application deploys, and to which namespace";
+                self.add_gap(file, &problem, help, search.selects(file));
+            }
+        }
+    }
+
+    fn add_deployer_gaps(
+        &mut self,
+        deployer: &Deployer,
+        (Revision { tree, is_head }, inventory): (Revision<'_>, &SourceInventory),
+        other: Option<(&FileTree, &SourceInventory)>,
+        search: GapSearch<'_>,
+    ) {
+        let subject = deployer.describe();
+        let help = self
+            .suggest_listing(inventory, &deployer.file)
+            .filter(|_| is_head && deployer.kind.is_flux() && !deployer.targets.is_empty())
+            .unwrap_or_else(|| format_help(deployer, tree, inventory, search));
+        let is_chart = deployer
+            .targets
+            .iter()
+            .any(|target| inventory.chart_directories.contains(target));
+        let modifies = !deployer.overrides.is_null() || deployer.targets.is_empty();
+        let is_changed = other.is_some_and(|(other_tree, other)| {
+            // A definition may move to another file.
+            let counterparts: Vec<&Deployer> = other
+                .deployers_named(deployer.kind, &deployer.name)
+                .filter(|counterpart| {
+                    counterpart.file == deployer.file || !other_tree.contains(&deployer.file)
+                })
+                .collect();
+            let only_points = !modifies && !is_chart && deployer.settings["postBuild"].is_null();
+            let is_removed = |target: &String| !other_tree.has_files_in(target);
+            match counterparts.is_empty() && only_points {
+                true => !is_head && !deployer.targets.iter().all(is_removed),
+                false => !counterparts.iter().any(|counterpart| {
+                    counterpart.overrides == deployer.overrides
+                        && counterpart.settings == deployer.settings
+                }),
+            }
+        }) && self.is_changed(&deployer.file);
+        if is_changed || modifies && is_head {
+            let problem = match deployer.targets.first() {
+                Some(target) => format!(
+                    "deploys `{}` with {subject}, which was not rendered",
+                    search.config_path(tree, target)
+                ),
+                None => format!(
+                    "may deploy Gardener objects from outside the repository with {subject}"
+                ),
+            };
+            let is_blocking = is_changed && search.selects(&deployer.file);
+            self.add_gap(&deployer.file, &problem, &help, is_blocking);
+        }
+        let mut files = values_files(tree, deployer);
+        self.find_changed_parameters(deployer, &files, search);
+        files.retain(|file| {
+            !self.cache.values_paths.contains(*file) && search.mode != LoadMode::Selected
+        });
+        let count = files.len();
+        files.extend(inventory.value_object_files(deployer).map(String::as_str));
+        for (index, file) in files.into_iter().enumerate() {
+            let is_changed = self.base.is_some() && self.has_changed_data(file);
+            if !self.is_excluded(file) && (is_changed || index < count) {
+                let problem = format!("has values for {subject}, which was not rendered");
+                self.add_gap(file, &problem, &help, is_changed && search.selects(file));
+            }
+        }
+    }
+}
+
+fn format_help(
+    deployer: &Deployer,
+    tree: &FileTree,
+    inventory: &SourceInventory,
+    search: GapSearch<'_>,
+) -> String {
+    let Some(target) = deployer.targets.first() else {
+        return "copy the chart or base into the repository (`helm pull --untar`) and deploy that copy, \
+                or commit the rendered manifests"
+            .to_owned();
+    };
+    let path = search.config_path(tree, target);
+    match deployer.kind {
+        kind if kind.is_flux() && search.mode == LoadMode::Plain => {
+            "use --render or `cpcap check`".to_owned()
+        }
+        DeployerKind::FluxKustomization | DeployerKind::FluxHelmRelease => {
+            let directory = split_path(&deployer.file).0;
+            let entry = if is_within(target, directory) {
+                &deployer.file
+            } else {
+                directory
+            };
+            format!(
+                "add `- flux: {}` to the sources of a landscape, in place of any source for `{path}`",
+                search.config_path(tree, entry)
+            )
+        }
+        _ if inventory.chart_directories.contains(target) && deployer.overrides.is_null() => {
+            format!(
+                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape"
+            )
+        }
+        _ if inventory.chart_directories.contains(target) => format!(
+            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape"
+        ),
+        _ => "move its overrides to a kustomization, and make that a source of a landscape"
+            .to_owned(),
+    }
+}

@@ -1,0 +1,282 @@
+//! Finds the sources of a repository that has no `landscapes` section.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use crate::analysis::landscape::InputFile;
+use crate::base::source::FileId;
+use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
+use crate::sources::landscapes::deployers::DeployerKind;
+use crate::sources::landscapes::error::SourceError;
+use crate::sources::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::sources::landscapes::inventory::SourceInventory;
+use crate::sources::landscapes::kustomize::Kustomization;
+use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision};
+use crate::sources::repository::{FileTree, is_within, split_path};
+
+/// Returns where Flux starts: by directory, either that directory or some of its files.
+pub(super) fn find_flux_roots(
+    tree: &FileTree,
+    inventory: &SourceInventory,
+) -> BTreeMap<String, Vec<String>> {
+    let mut deployers: Vec<_> = inventory.deployers.iter().collect();
+    deployers.retain(|deployer| {
+        deployer.kind.is_flux()
+            && !deployer.targets.is_empty()
+            && !inventory.fragments.contains(&deployer.file)
+    });
+    let (mut roots, mut deployed) = (BTreeMap::<String, Vec<String>>::new(), HashSet::new());
+    for deployer in deployers
+        .iter()
+        .filter(|deployer| deployer.kind == DeployerKind::FluxKustomization)
+    {
+        for target in &deployer.targets {
+            let inputs = inventory.list_inputs(tree, target);
+            if inputs.contains(&deployer.file.as_str()) {
+                roots.insert(target.clone(), vec![target.clone()]);
+            }
+            deployed.extend(inputs);
+        }
+    }
+    let mut files: BTreeSet<&String> = deployers.iter().map(|deployer| &deployer.file).collect();
+    files.retain(|file| !deployed.contains(file.as_str()));
+    let mut included = HashSet::new();
+    for root in inventory
+        .root_kustomizations()
+        .filter(|root| !deployed.contains(root.file.as_str()))
+    {
+        if root.inputs.iter().any(|path| files.contains(path)) {
+            roots.insert(
+                root.directory().to_owned(),
+                vec![root.directory().to_owned()],
+            );
+            included.extend(&root.inputs);
+        }
+    }
+    for file in files.into_iter().filter(|file| !included.contains(file)) {
+        let directory = split_path(file).0;
+        // A file that the kustomization beside it does not list is not deployed.
+        let entries = roots.entry(directory.to_owned()).or_default();
+        if entries.first().is_none_or(|entry| entry != directory) {
+            entries.push(file.clone());
+        }
+    }
+    roots
+}
+
+/// Derives a landscape name from the name of a file or directory.
+pub(super) fn landscape_name(text: &str) -> String {
+    let name = text.replace(
+        |character: char| !character.is_ascii_alphanumeric() && character != '_',
+        "-",
+    );
+    match name.trim_matches(['-', '_']) {
+        "" => "default".to_owned(),
+        name => name.to_owned(),
+    }
+}
+
+impl ManifestLoader<'_> {
+    /// Follows Flux, builds each kustomization that no other includes, and reads the other files.
+    ///
+    /// The result is one landscape, unless several Flux roots define the same object.
+    pub(crate) fn discover(
+        &mut self,
+        directories: &[String],
+    ) -> Result<Vec<LandscapeManifests>, SourceError> {
+        let revisions = self.revisions();
+        let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
+        let mut flux_paths = [BTreeSet::new(), BTreeSet::new()];
+        for (side, &revision) in revisions.iter().enumerate() {
+            for (root, entries) in find_flux_roots(revision.tree, &self.inventory(revision, "")) {
+                if directories
+                    .iter()
+                    .any(|directory| is_within(&root, directory))
+                {
+                    self.cache.landscape = landscape_name(split_path(&root).1);
+                    let loaded = FluxWalk::load(self, revision, &entries, None);
+                    flux_paths[side].extend(loaded.flux_paths.iter().cloned());
+                    roots.entry(root).or_default()[side] = loaded;
+                }
+            }
+        }
+        self.cache.landscape.clear();
+        self.pair_renamed_roots(&mut roots);
+        let mut shared = [LoadedSources::default(), LoadedSources::default()];
+        for (side, &revision) in revisions.iter().enumerate() {
+            let mut skipped: HashSet<String> = flux_paths[side].iter().cloned().collect();
+            // What Flux stops reading is removed. What it starts reading may have been applied by
+            // other means, unless Flux had those objects from other files.
+            let dropped = flux_paths[1 - side].difference(&flux_paths[side]);
+            let is_replaced = || {
+                let deployed: Vec<InputFile> = roots
+                    .values()
+                    .flat_map(|sides| sides[side].manifests.clone())
+                    .collect();
+                let deployed = self.identities(&deployed);
+                let mut objects = dropped
+                    .clone()
+                    .flat_map(|path| object_identities(&revision.tree.read_lossy(path)));
+                objects.any(|object| deployed.contains(&object))
+            };
+            if !skipped.is_empty() && (revision.is_head || is_replaced()) {
+                skipped.extend(dropped.cloned());
+            }
+            for directory in directories {
+                let manifests = self.discover_manifests(revision, directory, skipped.clone());
+                shared[side].manifests.extend(manifests);
+            }
+        }
+        self.resolve_failures(None, false)?;
+        let clusters = self.find_conflicting(&roots);
+        for (_, loaded) in roots
+            .iter()
+            .filter(|(root, _)| !clusters.contains_key(*root))
+        {
+            shared
+                .iter_mut()
+                .zip(loaded)
+                .for_each(|(combined, part)| combined.extend(part));
+        }
+        let list_files = |loaded: &LoadedSources| -> Vec<FileId> {
+            loaded.manifests.iter().map(|input| input.file).collect()
+        };
+        if clusters.is_empty() {
+            let deployed = roots.values().flat_map(|[new, _]| list_files(new));
+            return Ok(vec![LandscapeManifests {
+                deployed_together: deployed.collect(),
+                ..self.assemble(None, shared)
+            }]);
+        }
+        let mut landscapes = Vec::new();
+        for (root, name) in &clusters {
+            let mut sides = roots.remove(root).unwrap_or_default();
+            let deployed = list_files(&sides[0]);
+            for (side, shared) in sides.iter_mut().zip(&shared) {
+                let own = side.manifests.len();
+                side.extend(shared);
+                // A path that names no landscape is shared by all of them.
+                let others = side.manifests.split_off(own).into_iter().filter(|input| {
+                    let mut parts = self.sources.get(input.file).place().split('/');
+                    let owner = parts.find(|part| clusters.values().any(|name| name == part));
+                    owner.is_none_or(|owner| owner == name)
+                });
+                side.manifests.extend(others);
+            }
+            landscapes.push(LandscapeManifests {
+                deployed_together: deployed.into_iter().collect(),
+                ..self.assemble(Some(name.clone()), sides)
+            });
+        }
+        Ok(landscapes)
+    }
+
+    /// Compares a root that only the base has with the new root that shares the most objects with it.
+    fn pair_renamed_roots(&self, roots: &mut BTreeMap<String, [LoadedSources; 2]>) {
+        let only_in = |side: usize| -> Vec<(String, BTreeSet<ObjectIdentity>)> {
+            let roots = roots
+                .iter()
+                .filter(|(_, sides)| self.base.is_some() && sides[1 - side].flux_paths.is_empty());
+            roots
+                .map(|(root, sides)| (root.clone(), self.identities(&sides[side].manifests)))
+                .collect()
+        };
+        let (mut added, removed) = (only_in(0), only_in(1));
+        for (old, objects) in removed {
+            let overlaps = added
+                .iter()
+                .map(|(_, new)| new.intersection(&objects).count())
+                .zip(0..);
+            if let Some((1.., index)) = overlaps.max()
+                && let Some([_, base]) = roots.remove(&old)
+            {
+                roots.entry(added.remove(index).0).or_default()[1] = base;
+            }
+        }
+    }
+
+    /// Returns the roots that define an object which another defines too, each with a unique name.
+    fn find_conflicting(
+        &self,
+        roots: &BTreeMap<String, [LoadedSources; 2]>,
+    ) -> BTreeMap<String, String> {
+        let mut owners: BTreeMap<(usize, ObjectIdentity), BTreeSet<&str>> = BTreeMap::new();
+        for (root, sides) in roots.iter().filter(|_| roots.len() > 1) {
+            for (side, loaded) in sides.iter().enumerate() {
+                for identity in self.identities(&loaded.manifests) {
+                    owners.entry((side, identity)).or_default().insert(root);
+                }
+            }
+        }
+        let conflicting: BTreeSet<&str> = owners
+            .into_values()
+            .filter(|roots| roots.len() > 1)
+            .flatten()
+            .collect();
+        let name = |root: &str| {
+            let last = split_path(root).1;
+            let is_unique = conflicting
+                .iter()
+                .filter(|other| split_path(other).1 == last)
+                .count()
+                == 1;
+            landscape_name(if is_unique { last } else { root })
+        };
+        conflicting
+            .iter()
+            .map(|root| ((*root).to_owned(), name(root)))
+            .collect()
+    }
+
+    pub(crate) fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
+        let texts = manifests
+            .iter()
+            .map(|input| self.sources.get(input.file).text());
+        texts.flat_map(object_identities).collect()
+    }
+
+    fn discover_manifests(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        mut skipped: HashSet<String>,
+    ) -> Vec<InputFile> {
+        let revisions = self.revisions();
+        let inventories: Vec<_> = revisions
+            .iter()
+            .map(|other| self.inventory(*other, directory))
+            .collect();
+        let inventory = self.inventory(revision, directory);
+        // A kustomization that had Gardener objects in either revision is built in both.
+        let has_objects = |directory: &str| {
+            revisions
+                .iter()
+                .zip(&inventories)
+                .any(|(other, inventory)| {
+                    let root = inventory.kustomizations.get(directory);
+                    root.is_some_and(|root| inventory.builds_gardener_objects(other.tree, root))
+                })
+        };
+        let is_built = |root: &&Kustomization| {
+            !skipped.contains(&root.file)
+                && (self.options.allow_remote && root.has_remote_reference()
+                    || has_objects(root.directory()))
+        };
+        let roots: Vec<&Kustomization> = inventory.root_kustomizations().filter(is_built).collect();
+        let mut manifests = Vec::new();
+        for root in roots {
+            manifests.extend(self.render_kustomization(revision, root.directory()));
+            skipped.extend(root.inputs.iter().cloned());
+            // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
+            let previous = inventories.get(1).filter(|_| revision.is_head);
+            let previous = previous.and_then(|base| base.kustomizations.get(root.directory()));
+            skipped.extend(
+                previous
+                    .into_iter()
+                    .flat_map(|root| root.inputs.iter().cloned()),
+            );
+        }
+        skipped.extend(inventory.fragments.iter().cloned());
+        manifests.extend(self.load_plain(revision, directory, &skipped));
+        manifests
+    }
+}

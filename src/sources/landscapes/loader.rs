@@ -1,0 +1,653 @@
+//! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use ignore::gitignore::Gitignore;
+
+use crate::analysis::embedded::extract_manifests;
+use crate::analysis::landscape::InputFile;
+use crate::base::config::baseline::is_baseline;
+use crate::base::config::file::NAME;
+use crate::base::deployment::ApplyMode;
+use crate::base::model::object::GROUP;
+use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
+use crate::host::paths::matches_patterns;
+use crate::host::{CliError, CliResult};
+use crate::ops::changed_files::{Definitions, RepeatedManifest};
+use crate::sources::inputs;
+use crate::sources::landscapes::content::contains_gardener_objects;
+use crate::sources::landscapes::error::{RenderError, SourceFailure};
+use crate::sources::landscapes::inventory::SourceInventory;
+use crate::sources::landscapes::probe_monitor::ProbeMonitor;
+use crate::sources::landscapes::render::{RenderJob, RenderOptions, Renderer};
+use crate::sources::landscapes::rendered::{object_label, split_documents, with_default_namespace};
+use crate::sources::landscapes::secrets::may_hold_secrets;
+use crate::sources::landscapes::summary::SummaryCache;
+use crate::sources::landscapes::variables::Variables;
+use crate::sources::repository::{
+    FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
+};
+use crate::sources::settings::relative_path;
+
+pub(super) const UNRENDERED: &str = "input/not-rendered";
+pub(super) const SKIPPED: &str = "input/not-read";
+
+/// The manifests of one landscape. A file that did not change has the same ID in both revisions.
+#[derive(Clone, Default)]
+pub(crate) struct LandscapeManifests {
+    /// `None` if no landscapes are configured.
+    pub name: Option<String>,
+    pub old: Vec<InputFile>,
+    pub new: Vec<InputFile>,
+    pub gaps: Vec<InputGap>,
+    /// The apply mode that the sources imply.
+    pub apply_mode: Option<ApplyMode>,
+    /// See [`Definitions::deployed_together`].
+    pub deployed_together: HashSet<FileId>,
+    pub repeated: Vec<RepeatedManifest>,
+    /// Whether only the base configures the landscape.
+    pub is_removed: bool,
+}
+
+impl LandscapeManifests {
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+
+    pub(crate) fn definitions(&self) -> Definitions {
+        Definitions {
+            old: self.old.clone(),
+            new: self.new.clone(),
+            deployed_together: self.deployed_together.clone(),
+            repeated: self.repeated.clone(),
+        }
+    }
+
+    /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
+    pub(crate) fn additional_context(
+        &self,
+        context: &[InputFile],
+        sources: &Sources,
+    ) -> Vec<InputFile> {
+        if context.is_empty() {
+            return Vec::new();
+        }
+        // The objects of a job share one list of origins, so its address is a cheap memoisation key.
+        let (mut paths, mut jobs) = (HashSet::new(), HashSet::new());
+        for input in self.old.iter().chain(&self.new) {
+            let source = sources.get(input.file);
+            let origins = source
+                .rendered_from()
+                .filter(|origins| jobs.insert(origins.as_ptr()));
+            paths.extend(
+                origins
+                    .into_iter()
+                    .flatten()
+                    .map(|file| sources.get(*file).path()),
+            );
+            paths.insert(source.path());
+        }
+        context
+            .iter()
+            .copied()
+            .filter(|input| paths.insert(sources.get(input.file).path()))
+            .collect()
+    }
+
+    /// Returns the manifests that are located in the absolute `path` or rendered from a file in it.
+    pub(crate) fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
+        let path = inputs::absolute_name(path);
+        let is_inside =
+            |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));
+        // Memoised by address, as in `additional_context`.
+        let mut jobs = HashMap::new();
+        let files = self.old.iter().chain(&self.new).map(|input| input.file);
+        let selected = files.filter(|file| {
+            let origins = sources.get(*file).rendered_from();
+            is_inside(file)
+                || origins.is_some_and(|origins| {
+                    *jobs
+                        .entry(origins.as_ptr())
+                        .or_insert_with(|| origins.iter().any(is_inside))
+                })
+        });
+        selected.collect()
+    }
+}
+
+/// What has been loaded so far.
+#[derive(Default)]
+pub(super) struct LoaderCache {
+    /// Files by whether they belong to the newer revision, and by path.
+    files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
+    /// Inventories by revision and directory.
+    pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    summaries: SummaryCache,
+    /// The paths that were read as plain manifests, and the targets of links among them.
+    pub loaded_paths: BTreeSet<String>,
+    /// The paths that were passed to a renderer.
+    pub rendered_paths: BTreeSet<String>,
+    /// The inputs of the jobs that lead to Gardener objects, and whether the newer revision uses each.
+    pub object_inputs: HashMap<String, bool>,
+    /// The plain manifests in which variables were substituted.
+    pub substituted_paths: HashSet<String>,
+    /// The changed scripts with inline objects.
+    pub inline_paths: HashSet<String>,
+    /// The paths that Helm read as values.
+    pub values_paths: HashSet<String>,
+    /// The paths that were read in order to follow Flux.
+    pub flux_paths: HashSet<String>,
+    /// The ConfigMaps and Secrets that Flux objects refer to, and that were not found.
+    pub missing_value_objects: HashSet<String>,
+    /// For each input of a renderer, a kustomization or chart that it belongs to.
+    pub consumers: HashMap<String, String>,
+    /// The changed paths whose effect is unknown, with the reason.
+    pub unchecked: HashMap<String, String>,
+    pub failures: Vec<SourceFailure>,
+    /// Whether the base of the current landscape lacks objects because a source did not render.
+    pub is_repair: bool,
+    /// Rendered and substituted texts by path.
+    generated: HashMap<String, Vec<InputFile>>,
+    pub outputs: HashMap<OutputKey, Rc<str>>,
+    /// Set while an edit is being probed.
+    pub probe: Option<ProbeMonitor>,
+    /// The name of the landscape that is being loaded.
+    pub landscape: String,
+    gaps: Vec<InputGap>,
+    gap_positions: HashMap<String, usize>,
+}
+
+impl LoaderCache {
+    /// Returns a cache with the parts that do not refer to [`Sources`].
+    pub(crate) fn for_probes(&self) -> Self {
+        Self {
+            inventories: self.inventories.clone(),
+            summaries: self.summaries.clone(),
+            outputs: self.outputs.clone(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {
+        self.files.retain(|(_, path), _| !is_outdated(path));
+    }
+}
+
+/// Identifies the output of a job in any revision.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct OutputKey {
+    fingerprint: String,
+    /// The inputs that differ from those of the base, each with a hash of its contents.
+    changed_inputs: Vec<(String, u64)>,
+}
+
+/// The tree of the head or of the base.
+#[derive(Clone, Copy)]
+pub(super) struct Revision<'a> {
+    pub tree: &'a FileTree,
+    pub is_head: bool,
+}
+
+pub(super) struct ManifestLoader<'a> {
+    pub head: &'a FileTree,
+    pub base: Option<&'a FileTree>,
+    pub sources: &'a mut Sources,
+    /// The directory that displayed file names are relative to.
+    pub display_root: &'a Path,
+    pub exclude: &'a Gitignore,
+    /// Paths to skip in addition to `exclude`.
+    pub ignored: Vec<String>,
+    pub options: RenderOptions,
+    pub cache: LoaderCache,
+}
+
+impl<'a> ManifestLoader<'a> {
+    pub(crate) fn head_revision(&self) -> Revision<'a> {
+        Revision {
+            tree: self.head,
+            is_head: true,
+        }
+    }
+
+    pub(crate) fn base_revision(&self) -> Option<Revision<'a>> {
+        self.base.map(|tree| Revision {
+            tree,
+            is_head: false,
+        })
+    }
+
+    /// Returns the head, followed by the base if there is one.
+    pub(crate) fn revisions(&self) -> Vec<Revision<'a>> {
+        std::iter::once(self.head_revision())
+            .chain(self.base_revision())
+            .collect()
+    }
+
+    /// Without a base revision, every file counts as changed.
+    pub(crate) fn is_changed(&self, path: &str) -> bool {
+        self.base
+            .is_none_or(|base| !base.is_unchanged(self.head, path))
+    }
+
+    pub(crate) fn is_excluded(&self, path: &str) -> bool {
+        split_path(path).1 == NAME
+            || self.ignored.iter().any(|ignored| is_within(path, ignored))
+            || !self.exclude.is_empty()
+                && matches_patterns(self.exclude, &self.head.root.join(path))
+    }
+
+    pub(crate) fn inventory(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Rc<SourceInventory> {
+        let key = (revision.is_head, directory.to_owned());
+        if let Some(inventory) = self.cache.inventories.get(&key) {
+            return Rc::clone(inventory);
+        }
+        let mut summaries = std::mem::take(&mut self.cache.summaries);
+        let is_excluded = |path: &str| self.is_excluded(path);
+        let inventory = Rc::new(SourceInventory::scan(
+            revision.tree,
+            directory,
+            &is_excluded,
+            &mut summaries,
+        ));
+        self.cache.summaries = summaries;
+        self.cache.inventories.insert(key, Rc::clone(&inventory));
+        inventory
+    }
+
+    pub(crate) fn display_name(&self, path: &str) -> String {
+        self.display_name_in(self.head_revision(), path)
+    }
+
+    fn display_name_in(&self, Revision { tree, is_head }: Revision<'_>, path: &str) -> String {
+        let name = inputs::format_path(&relative_path(self.display_root, &tree.root.join(path)));
+        match tree.label.as_ref().filter(|_| !is_head) {
+            Some(label) => format!("{label}:{name}"),
+            None => name,
+        }
+    }
+
+    /// Returns an empty source. Both revisions use the same root, so that their files pair up.
+    fn empty_source(&self, name: String, path: &str) -> Source {
+        let root = &self.head.root;
+        Source::new(name, "")
+            .at(inputs::absolute_name(&root.join(path)))
+            .below(Some(inputs::absolute_name(root)))
+            .found(true)
+    }
+
+    pub(crate) fn read(
+        &mut self,
+        revision: Revision<'_>,
+        path: &str,
+        is_named: bool,
+    ) -> Result<InputFile, SkipReason> {
+        let revision = match revision.is_head || self.is_changed(path) {
+            true => revision,
+            false => self.head_revision(),
+        };
+        let key = (revision.is_head, path.to_owned());
+        if let Some(cached) = self.cache.files.get(&key) {
+            return cached.clone();
+        }
+        let source = self
+            .empty_source(self.display_name_in(revision, path), path)
+            .found(!is_named);
+        let input = revision
+            .tree
+            .read(path)
+            .map(|bytes| inputs::add_source(bytes, |text| source.with_text(text), self.sources));
+        if let Ok(InputFile { file, .. }) = input
+            && self.base.is_some()
+            && self.is_changed(path)
+        {
+            let other = self.cache.files.get(&(!revision.is_head, path.to_owned()));
+            let other = other.and_then(|other| Some(other.as_ref().ok()?.file));
+            match revision.is_head {
+                true => self.sources.record_change(other, Some(file)),
+                false => self.sources.record_change(Some(file), other),
+            }
+        }
+        self.cache.files.insert(key, input.clone());
+        input
+    }
+
+    /// Reads a file that the command cannot do without.
+    pub(crate) fn read_required(
+        &mut self,
+        revision: Revision<'_>,
+        path: &str,
+        is_named: bool,
+    ) -> CliResult<InputFile> {
+        self.read(revision, path, is_named).map_err(|reason| {
+            CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
+        })
+    }
+
+    /// Reads a manifest, or records why it was skipped.
+    pub(crate) fn read_or_skip(&mut self, revision: Revision<'_>, path: &str) -> Option<InputFile> {
+        self.cache
+            .loaded_paths
+            .extend([path, revision.tree.real_path(path)].map(str::to_owned));
+        match self.read(revision, path, false) {
+            Ok(input) => (!is_baseline(self.sources.get(input.file).text())).then_some(input),
+            Err(reason) => {
+                let problem = format!("was skipped: {reason}");
+                let is_changed = self.is_changed(path);
+                self.add_gap_with_code(path, SKIPPED, &problem, reason.help(), is_changed);
+                None
+            }
+        }
+    }
+
+    /// Records that `path` was not rendered.
+    pub(crate) fn add_gap(
+        &mut self,
+        path: &str,
+        problem: &str,
+        help: &str,
+        is_blocking: bool,
+    ) -> &mut InputGap {
+        self.add_gap_with_code(path, UNRENDERED, problem, help, is_blocking)
+    }
+
+    /// Records a gap. Each path has at most one, and a blocking one replaces any other.
+    pub(crate) fn add_gap_with_code(
+        &mut self,
+        path: &str,
+        code: &'static str,
+        problem: &str,
+        help: &str,
+        is_blocking: bool,
+    ) -> &mut InputGap {
+        let next = self.cache.gaps.len();
+        let position = *self
+            .cache
+            .gap_positions
+            .entry(path.to_owned())
+            .or_insert(next);
+        if position == next {
+            self.add_note(path, code, String::new(), "");
+        }
+        let name = self.display_name(path);
+        let gap = &mut self.cache.gaps[position];
+        let effect = match is_blocking {
+            true => GapEffect::Blocking,
+            false => GapEffect::MayHideUsers,
+        };
+        if effect > gap.effect {
+            (gap.code, gap.effect) = (code, effect);
+            gap.message = format!("{name} {problem}");
+            gap.help = format!("{help}. To ignore this file, add it to `exclude` in {NAME}");
+            if is_blocking {
+                self.cache
+                    .unchecked
+                    .insert(path.to_owned(), problem.to_owned());
+            }
+        }
+        gap
+    }
+
+    /// Records a remark about `path` that does not affect the verdict.
+    pub(crate) fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
+        self.add_note_at(path, 1, code, message, help);
+    }
+
+    /// Like `add_note`, for a line. The file is not quoted, because it may hold secrets.
+    pub(crate) fn add_note_at(
+        &mut self,
+        path: &str,
+        line: usize,
+        code: &'static str,
+        message: String,
+        help: &str,
+    ) {
+        let source = self.empty_source(self.display_name(path), path);
+        let source = source.with_text("\n".repeat(line - 1));
+        self.cache.gaps.push(InputGap {
+            file: self.sources.add(source),
+            line,
+            code,
+            message,
+            help: help.to_owned(),
+            effect: GapEffect::Note,
+            is_repeated: false,
+            unreliable_paths: Vec::new(),
+        });
+    }
+
+    pub(crate) fn has_gaps(&self) -> bool {
+        !self.cache.gap_positions.is_empty()
+    }
+
+    pub(crate) fn take_gaps(&mut self) -> Vec<InputGap> {
+        self.cache.gap_positions.clear();
+        std::mem::take(&mut self.cache.gaps)
+    }
+
+    /// Records that a source which is not a job cannot be loaded.
+    pub(crate) fn add_failure(&mut self, revision: Revision<'_>, path: &str, error: RenderError) {
+        self.cache.failures.push(SourceFailure {
+            fingerprint: path.to_owned(),
+            file: path.to_owned(),
+            is_head: revision.is_head,
+            is_changed: !matches!(error, RenderError::Missing(_)),
+            error,
+        });
+    }
+
+    pub(crate) fn substitute(&mut self, input: InputFile, variables: &Variables) -> InputFile {
+        let source = self.sources.get(input.file);
+        if input.fault.is_some() || !source.text().contains("${") {
+            return input;
+        }
+        let path = self.head.relative_path(Path::new(source.path()));
+        self.cache.substituted_paths.extend(path);
+        let substituted = source.with_text(variables.substitute(source.text()));
+        self.add_generated(match substituted.rendered_from() {
+            Some(_) => substituted,
+            None => substituted.rendered(Arc::new([])),
+        })
+    }
+
+    /// Appends the manifests that are embedded in other objects.
+    pub(crate) fn add_embedded(&mut self, manifests: &mut Vec<InputFile>) {
+        let mut seen = HashSet::new();
+        for wrapper in manifests.clone() {
+            for source in extract_manifests(wrapper, self.sources) {
+                let input = self.add_generated(source);
+                if seen.insert(input.file) {
+                    manifests.push(input);
+                }
+            }
+        }
+    }
+
+    pub(crate) fn load_plain(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        skipped: &HashSet<String>,
+    ) -> Vec<InputFile> {
+        let mut paths = revision.tree.manifests_in(directory);
+        paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
+        paths
+            .into_iter()
+            .filter_map(|path| self.read_or_skip(revision, path))
+            .collect()
+    }
+
+    pub(crate) fn render_kustomization(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Vec<InputFile> {
+        let job = RenderJob::kustomize(revision.tree, directory, BTreeMap::new(), &self.options);
+        self.render(revision, job)
+    }
+
+    /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
+    /// both revisions share the objects that did not change.
+    pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
+        let Revision { tree, is_head } = revision;
+        let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
+        for path in &paths {
+            for path in [path.as_str(), tree.real_path(path)] {
+                self.cache.rendered_paths.insert(path.to_owned());
+                self.cache
+                    .consumers
+                    .insert(path.to_owned(), job.target.clone());
+            }
+        }
+        if job.renderer == Renderer::Helm {
+            let defaults = join_path(&job.target, "values.yaml");
+            let values = job.values_files.iter().cloned().chain(defaults);
+            self.cache.values_paths.extend(values);
+        }
+        // Archives that git ignores are in neither revision, and so count as unchanged.
+        let is_changed = paths.iter().any(|path| self.is_changed(path));
+        let key = self.identify_output(tree, &job);
+        let cached = self
+            .cache
+            .outputs
+            .get(&key)
+            .filter(|_| job.problem.is_none())
+            .cloned();
+        if self
+            .cache
+            .probe
+            .as_mut()
+            .is_some_and(|probe| !probe.admit_job(cached.is_some()))
+        {
+            return Vec::new();
+        }
+        let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
+            Ok(output) => output,
+            Err(error) => {
+                self.cache.failures.push(SourceFailure {
+                    fingerprint: key.fingerprint,
+                    is_head,
+                    is_changed: is_changed
+                        || job
+                            .definitions
+                            .iter()
+                            .any(|path| self.has_changed_data(path)),
+                    file: job.entry_file,
+                    error,
+                });
+                return Vec::new();
+            }
+        };
+        self.cache.outputs.insert(key, Rc::clone(&output));
+        if let Some(probe) = self.cache.probe.as_mut() {
+            if is_head {
+                probe.observe(&job.target, &output);
+            }
+        } else if self.base.is_some()
+            && (output.contains(GROUP) || self.inventory(revision, "").is_needed(&job.target))
+        {
+            for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
+                *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
+            }
+        }
+        paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
+        let files = self.read_origins(revision, &job, &paths);
+        let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
+        let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
+        let is_helm = job.renderer == Renderer::Helm;
+        let name_suffix = if is_helm { &suffix } else { "" };
+        // Clusters share a build, but each traces its values to its own Flux objects.
+        let path_suffix = if is_helm || !job.definitions.is_empty() {
+            &suffix
+        } else {
+            ""
+        };
+        let (target, mut manifests) = (self.display_name_in(revision, &job.target), Vec::new());
+        for mut text in split_documents(&output) {
+            if let Some(namespace) = &job.namespace {
+                text = with_default_namespace(&text, namespace);
+            }
+            let object = object_label(&text);
+            let name = format!("{path_suffix}#{}", object.replace('/', "_"));
+            let path = join_path(&job.target, &name).unwrap_or_default();
+            let mut source = self
+                .empty_source(format!("{target}{name_suffix}#{object}"), &path)
+                .with_text(text);
+            source.is_confidential = job.has_secret_values;
+            manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));
+        }
+        manifests
+    }
+
+    fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
+        let paths = job.inputs.iter().map(|input| &input.path);
+        let changed =
+            paths.filter(|path| self.base.is_some_and(|base| !base.is_unchanged(tree, path)));
+        let hash = |path: &String| {
+            let mut hasher = DefaultHasher::new();
+            tree.read(path).ok().hash(&mut hasher);
+            (path.clone(), hasher.finish())
+        };
+        OutputKey {
+            fingerprint: job.fingerprint(),
+            changed_inputs: changed.map(hash).collect(),
+        }
+    }
+
+    /// Reads the files that rendered values can be traced to, starting with the job's entry file.
+    fn read_origins(
+        &mut self,
+        revision: Revision<'_>,
+        job: &RenderJob,
+        inputs: &[String],
+    ) -> Arc<[FileId]> {
+        let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
+        let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(revision.tree));
+        let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
+        let mut files = Vec::new();
+        for path in paths.filter(|path| seen.insert(*path)) {
+            let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
+                continue;
+            };
+            let source = self.sources.get(file);
+            if !source.is_confidential
+                && (has_secrets
+                    || job.definitions.contains(path) && may_hold_secrets(source.text()))
+                && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
+            {
+                let mut source = source.clone();
+                source.is_confidential = true;
+                self.sources.reuse(file, source);
+            }
+            files.push(file);
+        }
+        files.into()
+    }
+
+    fn add_generated(&mut self, source: Source) -> InputFile {
+        let versions = self
+            .cache
+            .generated
+            .entry(source.path().to_owned())
+            .or_default();
+        if let Some(input) = versions
+            .iter()
+            .find(|input| self.sources.get(input.file).text() == source.text())
+        {
+            return *input;
+        }
+        let input = InputFile {
+            file: self.sources.add(source),
+            fault: None,
+        };
+        versions.push(input);
+        input
+    }
+}

@@ -1,0 +1,47 @@
+//! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and Flux.
+
+mod content;
+mod deployer_gaps;
+mod deployers;
+mod discovery;
+mod edited_inputs;
+mod error;
+mod failures;
+mod flux;
+mod flux_jobs;
+mod flux_values;
+mod gaps;
+mod helm;
+mod hunks;
+mod inline_objects;
+mod inventory;
+mod kustomize;
+mod loader;
+mod mentions;
+mod object_filter;
+mod overlaps;
+mod preview;
+mod probe;
+mod probe_monitor;
+mod proposal;
+mod removed;
+mod render;
+mod rendered;
+mod review;
+mod secrets;
+mod selection;
+mod sources;
+mod summary;
+mod template_inputs;
+mod template_variables;
+mod unrendered_edits;
+mod value_lines;
+mod variables;
+mod workspace;
+
+pub(crate) use loader::LandscapeManifests;
+pub(crate) use mentions::find_unevaluated_mentions;
+pub(crate) use preview::{LandscapePreview, RenderedLandscape};
+pub(crate) use proposal::propose_landscapes;
+pub(crate) use selection::select_landscapes;
+pub(crate) use workspace::Workspace;

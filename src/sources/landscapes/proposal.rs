@@ -1,0 +1,470 @@
+//! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::fs;
+use std::path::Path;
+
+use ignore::gitignore::Gitignore;
+use serde_json::Value;
+
+use crate::analysis::messages::join_truncated;
+use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::host::Io;
+use crate::sources::landscapes::content::{
+    ObjectIdentity, object_identities, parse_documents, string_at,
+};
+use crate::sources::landscapes::discovery::{find_flux_roots, landscape_name};
+use crate::sources::landscapes::helm::GardenerChart;
+use crate::sources::landscapes::inventory::{SourceInventory, values_files};
+use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
+use crate::sources::landscapes::render::RenderOptions;
+use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
+
+const MAX_FILE_SIZE: u64 = 64 << 20;
+/// Limits the values files that are tried with one chart, since each takes a run of Helm.
+const MAX_VALUES_FILES: usize = 50;
+
+/// What `cpcap init` found.
+#[derive(Default)]
+pub(crate) struct Proposal {
+    /// The `landscapes` section as YAML, or `None` if nothing has to be rendered.
+    pub landscapes: Option<String>,
+    /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
+    pub missing: Option<&'static str>,
+    /// Whether any Gardener object is visible, or may be once a renderer is installed.
+    pub has_objects: bool,
+    /// Whether a manifest or an export has a Shoot with `purpose: production`.
+    pub has_production_shoots: bool,
+    /// Why sources were left out or could not be tried.
+    pub remarks: Vec<String>,
+}
+
+struct ProposedLandscape {
+    name: String,
+    sources: Vec<ManifestSource>,
+    objects: BTreeSet<ObjectIdentity>,
+}
+
+impl ProposedLandscape {
+    fn has(&self, kind: ObjectKind) -> bool {
+        self.objects.iter().any(|object| object.0 == kind)
+    }
+}
+
+/// The Gardener objects that a source renders.
+#[derive(PartialEq)]
+enum TrialOutcome {
+    Objects(BTreeSet<ObjectIdentity>, Vec<String>),
+    Empty,
+    Failed(String),
+    RendererMissing,
+}
+
+struct Proposer<'a> {
+    loader: ManifestLoader<'a>,
+    landscapes: Vec<ProposedLandscape>,
+    remarks: Vec<String>,
+    /// The files that were tried as values, each with the reason if no chart uses it.
+    tried_values: HashMap<String, Option<String>>,
+}
+
+pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
+    let tree = FileTree::from_directory(directory, MAX_FILE_SIZE);
+    let (mut sources, exclude) = (Sources::default(), Gitignore::empty());
+    let mut proposer = Proposer {
+        loader: ManifestLoader {
+            head: &tree,
+            base: None,
+            sources: &mut sources,
+            display_root: directory,
+            exclude: &exclude,
+            ignored: Vec::new(),
+            options: RenderOptions::new(None, MAX_FILE_SIZE, io),
+            cache: LoaderCache::default(),
+        },
+        landscapes: Vec::new(),
+        remarks: Vec::new(),
+        tried_values: HashMap::new(),
+    };
+    let head = proposer.loader.head_revision();
+    let inventory = proposer.loader.inventory(head, "");
+    for (root, entries) in find_flux_roots(&tree, &inventory) {
+        let name = landscape_name(split_path(&root).1);
+        // Flux applies a whole directory, so name single files only if it has other sources too.
+        let is_cluster = !root.is_empty()
+            && inventory.list_inputs(&tree, &root).iter().all(|file| {
+                !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
+            })
+            && !inventory
+                .charts
+                .iter()
+                .any(|chart| is_within(&chart.file, &root));
+        for entry in if is_cluster { vec![root] } else { entries } {
+            proposer.try_source(&name, ManifestSource::Flux(entry));
+        }
+    }
+    let flux_paths = proposer.loader.cache.flux_paths.clone();
+    for chart in inventory
+        .charts
+        .iter()
+        .filter(|chart| !flux_paths.contains(&chart.file))
+    {
+        proposer.try_chart(&inventory, chart);
+    }
+    let mut rendered: HashSet<&str> = flux_paths.iter().map(String::as_str).collect();
+    for root in inventory.root_kustomizations() {
+        if inventory.builds_gardener_objects(&tree, root) && !flux_paths.contains(&root.file) {
+            let name = landscape_name(split_path(root.directory()).1);
+            proposer.try_source(
+                &name,
+                ManifestSource::Kustomize(root.directory().to_owned()),
+            );
+            rendered.extend(root.inputs.iter().map(String::as_str));
+        }
+    }
+    rendered.extend(inventory.fragments.iter().map(String::as_str));
+    let files = inventory.object_files.iter().map(String::as_str);
+    let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
+    let Proposer {
+        mut loader,
+        mut landscapes,
+        mut remarks,
+        tried_values,
+    } = proposer;
+    let mut manifests = plain
+        .iter()
+        .filter_map(|path| loader.read_or_skip(head, path))
+        .collect();
+    loader.add_embedded(&mut manifests);
+    let plain_objects = loader.identities(&manifests);
+    let has = |kind| {
+        landscapes.iter().any(|landscape| landscape.has(kind))
+            || plain_objects.iter().any(|object| object.0 == kind)
+    };
+    let missing = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
+        // A source that was not rendered may have the other half.
+        _ if !remarks.is_empty() => None,
+        (false, true) => Some("profiles"),
+        (true, false) => Some("shoots"),
+        (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
+        _ => None,
+    };
+    remarks.extend(tried_values.into_values().flatten());
+    share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
+    share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
+    let mut texts = loader.sources.iter().map(|(_, source)| source.text());
+    Proposal {
+        has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
+        has_production_shoots: texts.any(has_production_shoot) || has_production_export(&tree),
+        landscapes: (!landscapes.is_empty())
+            .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
+        missing,
+        remarks,
+    }
+}
+
+fn has_production_shoot(text: &str) -> bool {
+    let is_production = |object: &Value| {
+        object["kind"] == "Shoot" && string_at(object, "/spec/purpose") == "production"
+    };
+    text.contains("production") && parse_documents(text).iter().any(is_production)
+}
+
+/// Looks into the files at the top, where an export that git ignores usually is.
+fn has_production_export(tree: &FileTree) -> bool {
+    let entries = fs::read_dir(&tree.root).into_iter().flatten().flatten();
+    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
+    let ignored = names.filter(|name| is_manifest_name(name) && !tree.contains(name));
+    let mut files = ignored.filter_map(|name| tree.read_ignored(&name));
+    files.any(|bytes| has_production_shoot(&String::from_utf8_lossy(&bytes)))
+}
+
+impl Proposer<'_> {
+    fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
+        let landscape = LandscapeConfig {
+            sources: vec![source.clone()],
+            ..LandscapeConfig::default()
+        };
+        let mut manifests = self
+            .loader
+            .load_landscape(self.loader.head_revision(), "", &landscape, false)
+            .manifests;
+        self.loader.add_embedded(&mut manifests);
+        if let Some(failure) = self.loader.cache.failures.drain(..).next() {
+            return match failure.error.is_not_installed() {
+                true => TrialOutcome::RendererMissing,
+                false => TrialOutcome::Failed(failure.error.to_string()),
+            };
+        }
+        let texts = manifests
+            .iter()
+            .map(|input| self.loader.sources.get(input.file).text());
+        let texts: Vec<String> = texts
+            .filter(|text| !object_identities(text).is_empty())
+            .map(str::to_owned)
+            .collect();
+        match texts.is_empty() {
+            true => TrialOutcome::Empty,
+            false => TrialOutcome::Objects(self.loader.identities(&manifests), texts),
+        }
+    }
+
+    fn try_source(&mut self, name: &str, source: ManifestSource) {
+        let trial = self.render(&source);
+        self.record(name, source, trial);
+    }
+
+    fn record(&mut self, name: &str, source: ManifestSource, trial: TrialOutcome) {
+        let label = format_source(&source);
+        let objects = match trial {
+            TrialOutcome::Objects(objects, _) => objects,
+            TrialOutcome::RendererMissing => {
+                self.remarks.push(format!(
+                    "`{label}` was not tried, because its renderer is not installed"
+                ));
+                BTreeSet::new()
+            }
+            TrialOutcome::Failed(error) => {
+                return self
+                    .remarks
+                    .push(format!("`{label}` was left out: {error}"));
+            }
+            TrialOutcome::Empty => {
+                let help = match source {
+                    ManifestSource::Helm(_) => "; add it with a `values` file that enables them",
+                    _ => "",
+                };
+                return self.remarks.push(format!(
+                    "`{label}` was left out: it renders no Gardener objects{help}"
+                ));
+            }
+        };
+        // Two sources that define the same object are alternatives.
+        for number in 1.. {
+            let name = if number == 1 {
+                name.to_owned()
+            } else {
+                format!("{name}-{number}")
+            };
+            match self
+                .landscapes
+                .iter_mut()
+                .find(|landscape| landscape.name == name)
+            {
+                Some(landscape) if !landscape.objects.is_disjoint(&objects) => {}
+                Some(landscape) => {
+                    landscape.sources.push(source);
+                    return landscape.objects.extend(objects);
+                }
+                None => {
+                    return self.landscapes.push(ProposedLandscape {
+                        name,
+                        sources: vec![source],
+                        objects,
+                    });
+                }
+            }
+        }
+    }
+
+    /// Tries the values files that deployers pass to the chart, and those that look like its values.
+    fn try_chart(&mut self, inventory: &SourceInventory, chart: &GardenerChart) {
+        let tree = self.loader.head;
+        let helm = |values: &[&str]| {
+            ManifestSource::Helm(HelmRelease {
+                chart: chart.directory().to_owned(),
+                values: values.iter().map(|path| (*path).to_owned()).collect(),
+                ..HelmRelease::default()
+            })
+        };
+        let mut candidates: Vec<Vec<&str>> = Vec::new();
+        for deployer in &inventory.deployers {
+            let files = values_files(tree, deployer);
+            let is_exact = deployer
+                .values_files
+                .iter()
+                .all(|pattern| !pattern.contains('*'));
+            if deployer.targets == [chart.directory()]
+                && is_exact
+                && !files.is_empty()
+                && !candidates.contains(&files)
+            {
+                candidates.push(files);
+            }
+        }
+        let referenced: HashSet<&str> = candidates.iter().flatten().copied().collect();
+        let mut files = tree.manifests_in("");
+        files.retain(|path| {
+            !referenced.contains(path)
+                && inventory.may_be_values(chart, path)
+                && chart.reads_values(path, &tree.read_lossy(path))
+        });
+        candidates.extend(files.into_iter().map(|path| vec![path]));
+        if candidates.len() > MAX_VALUES_FILES {
+            let skipped: Vec<String> = candidates
+                .split_off(MAX_VALUES_FILES)
+                .iter()
+                .map(|files| files.join("+"))
+                .collect();
+            self.remarks.push(format!(
+                "too many values files for `{}`; not tried: {}",
+                chart.directory(),
+                join_truncated(&skipped, 3, 3)
+            ));
+        }
+        let (defaults, mut is_used) = (self.render(&helm(&[])), false);
+        for values in candidates {
+            let (source, last) = (helm(&values), values[values.len() - 1]);
+            let trial = self.render(&source);
+            let is_own = is_within(last, chart.directory()) || referenced.contains(last);
+            let is_useful = match &trial {
+                TrialOutcome::Objects(..) => is_own || trial != defaults,
+                TrialOutcome::RendererMissing => true,
+                TrialOutcome::Failed(_) | TrialOutcome::Empty => false,
+            };
+            is_used |= is_useful;
+            if is_useful || referenced.contains(last) {
+                let (parent, file) = split_path(last);
+                let stem = file
+                    .split('.')
+                    .find(|part| *part != "values")
+                    .filter(|part| !file.ends_with(part));
+                let stem = stem.unwrap_or(split_path(parent).1).replace("values", "");
+                self.record(&landscape_name(&stem), source, trial);
+                self.tried_values.insert(last.to_owned(), None);
+            } else {
+                let remark = describe_unused_values(&source, &trial);
+                self.tried_values
+                    .entry(last.to_owned())
+                    .or_insert(Some(remark));
+            }
+        }
+        if !is_used {
+            self.record(&landscape_name(""), helm(&[]), defaults);
+        }
+    }
+}
+
+/// Explains why a values file is not proposed. Other commands report such a file as not rendered.
+fn describe_unused_values(source: &ManifestSource, trial: &TrialOutcome) -> String {
+    let reason = match trial {
+        TrialOutcome::Objects(..) => "renders the same Gardener objects as the chart's defaults",
+        TrialOutcome::Empty => "renders no Gardener objects",
+        TrialOutcome::Failed(_) | TrialOutcome::RendererMissing => "does not render",
+    };
+    format!(
+        "`{}` was left out: it {reason}; add the values file to a landscape, or to `exclude`",
+        format_source(source)
+    )
+}
+
+/// Moves each landscape that has objects of `kind` but not of `other`, and that defines nothing which
+/// another defines, into the landscapes that lack `kind`.
+fn share_partial_landscapes(
+    landscapes: &mut Vec<ProposedLandscape>,
+    kind: ObjectKind,
+    other: ObjectKind,
+) {
+    let is_receiver = |landscape: &ProposedLandscape| landscape.has(other) && !landscape.has(kind);
+    if !landscapes.iter().any(is_receiver) {
+        return;
+    }
+    let is_shared = |landscape: &ProposedLandscape| {
+        let overlaps = landscapes
+            .iter()
+            .filter(|candidate| !candidate.objects.is_disjoint(&landscape.objects));
+        landscape.has(kind) && !landscape.has(other) && overlaps.count() == 1
+    };
+    let names: HashSet<String> = landscapes
+        .iter()
+        .filter(|landscape| is_shared(landscape))
+        .map(|landscape| landscape.name.clone())
+        .collect();
+    let halves: Vec<_> = landscapes
+        .extract_if(.., |landscape| names.contains(&landscape.name))
+        .collect();
+    for landscape in landscapes
+        .iter_mut()
+        .filter(|landscape| is_receiver(landscape))
+    {
+        for half in &halves {
+            landscape.sources.extend_from_slice(&half.sources);
+            landscape.objects.extend(half.objects.iter().cloned());
+        }
+    }
+}
+
+/// Returns the directories of plain manifests, or single files where a directory holds more.
+fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&'t str> {
+    let mixed: HashSet<&str> = rendered
+        .iter()
+        .flat_map(|path| path.match_indices('/').map(move |(end, _)| &path[..end]))
+        .collect();
+    for path in &mut files {
+        let directory = split_path(path).0;
+        if !directory.is_empty() && !mixed.contains(directory) {
+            *path = directory;
+        }
+    }
+    files.sort_unstable();
+    files.dedup();
+    files
+}
+
+fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
+    let mut section = "landscapes:\n".to_owned();
+    for ProposedLandscape { name, sources, .. } in landscapes {
+        section += &format!("- name: {}\n  sources:\n", quote_path(name));
+        for source in sources {
+            section += &format!("  - {}\n", format_source(source));
+        }
+        let mut proposed: Vec<&str> = Vec::new();
+        for path in plain {
+            // A path that names no landscape is shared by all of them.
+            let owner = path
+                .split('/')
+                .find(|part| landscapes.iter().any(|landscape| landscape.name == *part));
+            if owner.is_none_or(|owner| owner == name)
+                && !proposed.iter().any(|parent| is_within(path, parent))
+            {
+                section += &format!("  - path: {}\n", quote_path(path));
+                proposed.push(path);
+            }
+        }
+    }
+    section
+}
+
+fn format_source(source: &ManifestSource) -> String {
+    match source {
+        ManifestSource::Path(path) => format!("path: {}", quote_path(path)),
+        ManifestSource::Kustomize(path) => format!("kustomize: {}", quote_path(path)),
+        ManifestSource::Flux(path) => format!("flux: {}", quote_path(path)),
+        ManifestSource::Helm(release) if release.values.is_empty() => {
+            format!("helm: {{chart: {}}}", quote_path(&release.chart))
+        }
+        ManifestSource::Helm(release) => {
+            let values: Vec<String> = release.values.iter().map(|path| quote_path(path)).collect();
+            format!(
+                "helm: {{chart: {}, values: [{}]}}",
+                quote_path(&release.chart),
+                values.join(", ")
+            )
+        }
+    }
+}
+
+fn quote_path(path: &str) -> String {
+    match path {
+        "" => ".".to_owned(),
+        _ if path
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte)) =>
+        {
+            path.to_owned()
+        }
+        _ => Value::from(path).to_string(),
+    }
+}

@@ -1,0 +1,158 @@
+//! Loads the sources that the `landscapes` section lists.
+
+use std::collections::HashSet;
+
+use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::deployment::ApplyMode;
+use crate::sources::landscapes::error::RenderError;
+use crate::sources::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::sources::landscapes::loader::{
+    LandscapeManifests, ManifestLoader, Revision, UNRENDERED,
+};
+use crate::sources::landscapes::render::{RenderJob, resolve_path};
+use crate::sources::landscapes::rendered::link_rendered_revisions;
+use crate::sources::landscapes::variables::Variables;
+use crate::sources::repository::join_path;
+
+impl ManifestLoader<'_> {
+    /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
+    /// contains the configuration file. `is_adoption` is set for a base without landscapes.
+    pub(crate) fn load_landscape(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        landscape: &LandscapeConfig,
+        is_adoption: bool,
+    ) -> LoadedSources {
+        self.cache.landscape.clone_from(&landscape.name);
+        let mut loaded = LoadedSources::default();
+        let mut variables = Variables::default();
+        variables.extend(landscape.variables.as_deref().unwrap_or_default());
+        for source in &landscape.sources {
+            let manifests = match source {
+                ManifestSource::Helm(release) => {
+                    let job = self.helm_job(revision, directory, release, is_adoption);
+                    let release = job.release_id();
+                    let manifests = self.render(revision, job);
+                    loaded.add_release(release, &manifests);
+                    manifests
+                }
+                ManifestSource::Path(path)
+                | ManifestSource::Kustomize(path)
+                | ManifestSource::Flux(path) => {
+                    let Some(path) = self.find_source(revision, directory, path) else {
+                        continue;
+                    };
+                    if let ManifestSource::Flux(_) = source {
+                        let configured = landscape.variables.as_deref();
+                        let mut walked = FluxWalk::load(self, revision, &[path], configured);
+                        let manifests = std::mem::take(&mut walked.manifests);
+                        self.merge_source(&mut loaded.manifests, manifests);
+                        loaded.extend(&walked);
+                        continue;
+                    }
+                    if let ManifestSource::Kustomize(_) = source {
+                        self.render_kustomization(revision, &path)
+                    } else {
+                        let inventory = self.inventory(revision, &path);
+                        self.load_plain(revision, &path, &inventory.fragments)
+                    }
+                }
+            };
+            let manifests = manifests
+                .into_iter()
+                .map(|manifest| match landscape.variables {
+                    Some(_) => self.substitute(manifest, &variables),
+                    None => manifest,
+                });
+            let manifests = manifests.collect();
+            self.merge_source(&mut loaded.manifests, manifests);
+        }
+        loaded
+    }
+
+    /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
+    fn find_source(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        path: &str,
+    ) -> Option<String> {
+        let mut trees = std::iter::once(self.head).chain(self.base);
+        let error = match resolve_path(directory, path) {
+            Ok(path) if trees.any(|tree| tree.has_files_in(&path)) => return Some(path),
+            Ok(path) => RenderError::Missing(path),
+            Err(error) => error,
+        };
+        let path = join_path(directory, path).unwrap_or_default();
+        self.add_failure(revision, &path, error);
+        None
+    }
+
+    /// When cpcap is adopted, values files that are new stand in for the values that the base was
+    /// deployed with, unless the base has others.
+    fn helm_job(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        release: &HelmRelease,
+        is_adoption: bool,
+    ) -> RenderJob {
+        let tree = revision.tree;
+        if !is_adoption {
+            return RenderJob::helm(tree, directory, release);
+        }
+        let mut release = release.clone();
+        let is_new = |path: &mut String| {
+            join_path(directory, path).is_some_and(|path| !tree.contains(&path))
+        };
+        let new: Vec<String> = release.values.extract_if(.., is_new).collect();
+        let mut job = RenderJob::helm(tree, directory, &release);
+        for path in new.iter().filter_map(|path| join_path(directory, path)) {
+            if release.values.is_empty() && job.problem.is_none() {
+                job.add_values(self.head.read_lossy(&path));
+                let message = format!(
+                    "{} is new, and was also used to render the base",
+                    self.display_name(&path)
+                );
+                self.add_note(&path, UNRENDERED, message, "");
+            }
+        }
+        job
+    }
+
+    /// Combines the newer and the older revision of a landscape.
+    pub(crate) fn assemble(
+        &mut self,
+        name: Option<String>,
+        sides: [LoadedSources; 2],
+    ) -> LandscapeManifests {
+        // Objects that only seem new are already there when Flux makes its dry run.
+        let apply_mode = sides[0]
+            .apply_mode()
+            .map(|mode| match self.cache.is_repair {
+                true => ApplyMode::ServerForce,
+                false => mode,
+            });
+        let repeated = self.find_repeated(&sides[1].releases, &sides[0].releases);
+        let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
+            let mut seen = HashSet::new();
+            manifests.retain(|input| seen.insert(input.file));
+            self.add_embedded(&mut manifests);
+            manifests
+        });
+        if self.base.is_some() {
+            link_rendered_revisions(&old, &new, self.sources);
+        }
+        LandscapeManifests {
+            name,
+            deployed_together: new.iter().map(|input| input.file).collect(),
+            old,
+            new,
+            gaps: Vec::new(),
+            apply_mode,
+            repeated,
+            is_removed: false,
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! Detects Kustomize patches that are passed without their `kustomization.yaml`.
+
+use std::fs::File;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, listed_patches};
+use crate::base::yaml;
+
+/// The maximum size of a kustomization file.
+const MAX_FILE_SIZE: u64 = 1 << 20;
+/// The number of parent directories to search.
+const MAX_ANCESTORS: usize = 8;
+
+/// Finds the nearest kustomization that lists `path` as a patch.
+pub(crate) fn find_kustomization(path: &Path) -> Option<String> {
+    let canonical = path.canonicalize().ok()?;
+    let directories = canonical.ancestors().skip(1).take(MAX_ANCESTORS);
+    let files =
+        directories.flat_map(|directory| KUSTOMIZATION_FILE_NAMES.map(|name| directory.join(name)));
+    files
+        .filter(|file| file.is_file())
+        .find(|file| references_patch(file, &canonical))
+        .map(|file| relative_name(&file, &canonical))
+}
+
+fn references_patch(file: &Path, path: &Path) -> bool {
+    let mut text = String::new();
+    let read = File::open(file).and_then(|file| file.take(MAX_FILE_SIZE).read_to_string(&mut text));
+    let (Ok(_), Some(name), Some(path)) = (read, file.to_str(), path.to_str()) else {
+        return false;
+    };
+    listed_patches(name, &text, &yaml::read(&text)).contains(path)
+}
+
+/// Returns the path of the kustomization relative to the patch.
+fn relative_name(file: &Path, patch: &Path) -> String {
+    let (Some(from), Some(to)) = (patch.parent(), file.parent()) else {
+        return String::new();
+    };
+    let up = from
+        .strip_prefix(to)
+        .map_or(0, |below| below.components().count());
+    let path: PathBuf = std::iter::repeat_n("..", up).collect();
+    path.join(file.file_name().unwrap_or_default())
+        .display()
+        .to_string()
+}

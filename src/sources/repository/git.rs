@@ -1,0 +1,237 @@
+//! Finds repositories and resolves revisions with the `git` program.
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::Duration;
+
+use crate::host::CliError;
+use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+
+const LIMITS: ProcessLimits = ProcessLimits {
+    timeout: Duration::from_secs(600),
+    max_output: 1 << 30,
+};
+
+#[derive(Debug)]
+pub(crate) enum GitError {
+    NotARepository,
+    UnknownRevision(String),
+    NoMergeBase(String, String),
+    NoDefaultBranch,
+    Process(ProcessError),
+}
+
+impl fmt::Display for GitError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotARepository => f.write_str("the working directory is not in a git repository"),
+            Self::UnknownRevision(name) => {
+                write!(f, "unknown revision `{name}`; in CI, fetch it first")
+            }
+            Self::NoMergeBase(base, head) => write!(
+                f,
+                "`{base}` and `{head}` have no merge base; in a shallow clone, run `git fetch --unshallow`"
+            ),
+            Self::NoDefaultBranch => f.write_str(
+                "cannot determine the default branch; specify the base revision with --base",
+            ),
+            Self::Process(error) => write!(f, "`git` {error}"),
+        }
+    }
+}
+
+impl std::error::Error for GitError {}
+
+impl From<GitError> for CliError {
+    fn from(error: GitError) -> Self {
+        Self::operation(error)
+    }
+}
+
+/// A resolved revision.
+#[derive(Clone, Debug)]
+pub(crate) struct Commit {
+    /// The name shown in reports.
+    pub label: String,
+    pub id: String,
+}
+
+/// A git repository, or a submodule of one.
+#[derive(Clone, Debug)]
+pub(crate) struct Repository {
+    pub root: PathBuf,
+    is_submodule: bool,
+}
+
+impl Repository {
+    fn at(root: &Path) -> Self {
+        Self {
+            root: root.to_owned(),
+            is_submodule: false,
+        }
+    }
+
+    /// Finds the repository that contains `directory`.
+    pub(crate) fn discover(directory: &Path) -> Result<Self, GitError> {
+        let to_root = Self::at(directory).text(&["rev-parse", "--show-cdup"])?;
+        let root = directory.ancestors().nth(to_root.matches("..").count());
+        Ok(Self::at(root.unwrap_or(directory)))
+    }
+
+    /// Returns the submodule at `path` if it is checked out.
+    pub(super) fn submodule(&self, path: &str) -> Option<Self> {
+        let root = self.root.join(path);
+        (!root.is_symlink() && root.join(".git").exists()).then_some(Self {
+            root,
+            is_submodule: true,
+        })
+    }
+
+    pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {
+        Ok(self.text(&["rev-parse", "--is-inside-work-tree"])? == "true")
+    }
+
+    /// Unlike git, prefers the remote branch `origin/main` to a tag or local branch of that name,
+    /// which a contributor could have pushed.
+    pub(crate) fn resolve(&self, name: &str) -> Result<Commit, GitError> {
+        match name
+            .contains('/')
+            .then(|| self.resolve_in("refs/remotes/", name))
+        {
+            Some(Ok(commit)) => Ok(commit),
+            _ => self.resolve_in("", name),
+        }
+    }
+
+    pub(super) fn resolve_in(&self, namespace: &str, name: &str) -> Result<Commit, GitError> {
+        let commit = format!("{namespace}{name}^{{commit}}");
+        let id = self.query(&[
+            "rev-parse",
+            "--verify",
+            "--quiet",
+            "--end-of-options",
+            &commit,
+        ])?;
+        Ok(Commit {
+            label: name.to_owned(),
+            id: id.ok_or_else(|| GitError::UnknownRevision(name.to_owned()))?,
+        })
+    }
+
+    pub(crate) fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
+        let id = self.query(&["merge-base", &base.id, &head.id])?;
+        let id = id.ok_or_else(|| GitError::NoMergeBase(base.label.clone(), head.label.clone()))?;
+        Ok(Commit {
+            label: id.chars().take(12).collect(),
+            id,
+        })
+    }
+
+    /// Resolves a branch on `origin`, or else the local branch of that name.
+    pub(crate) fn branch(&self, name: &str) -> Result<Commit, GitError> {
+        self.resolve_in("refs/remotes/", &format!("origin/{name}"))
+            .or_else(|error| self.resolve_in("refs/heads/", name).or(Err(error)))
+    }
+
+    /// Counts the commits that `to` has and `from` lacks.
+    pub(super) fn count_commits(&self, from: &Commit, to: &Commit) -> Result<usize, GitError> {
+        let count = self.text(&["rev-list", "--count", &format!("{}..{}", from.id, to.id)])?;
+        Ok(count.parse().unwrap_or_default())
+    }
+
+    pub(crate) fn default_branch(&self) -> Result<Commit, GitError> {
+        if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])? {
+            return self.resolve(name.trim_start_matches("refs/remotes/"));
+        }
+        self.branch("main")
+            .or_else(|_| self.branch("master"))
+            .or(Err(GitError::NoDefaultBranch))
+    }
+
+    pub(super) fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new("git");
+        command
+            .args(["-c", "core.fsmonitor="])
+            .args(args)
+            .current_dir(&self.root)
+            .env("LC_ALL", "C");
+        if self.is_submodule {
+            // In a git hook, these variables refer to the superproject.
+            for name in ["GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE"] {
+                command.env_remove(name);
+            }
+        }
+        command
+    }
+
+    pub(super) fn text_with_input(
+        &self,
+        args: &[&str],
+        input: Vec<u8>,
+    ) -> Result<String, GitError> {
+        match capture_output(&mut self.command(args), input, LIMITS) {
+            Ok(output) => Ok(String::from_utf8_lossy(&output).trim_end().to_owned()),
+            Err(ProcessError::Failed(message)) if message.contains("not a git repository") => {
+                Err(GitError::NotARepository)
+            }
+            Err(error) => Err(GitError::Process(error)),
+        }
+    }
+
+    pub(super) fn text(&self, args: &[&str]) -> Result<String, GitError> {
+        self.text_with_input(args, Vec::new())
+    }
+
+    /// Runs a command that fails silently if it has no result.
+    fn query(&self, args: &[&str]) -> Result<Option<String>, GitError> {
+        match self.text(args) {
+            Err(GitError::Process(ProcessError::Failed(message))) if message.is_empty() => Ok(None),
+            result => result.map(Some),
+        }
+    }
+
+    /// Reads a blob through the smudge filter that a checkout at `path` would apply.
+    pub(super) fn read_filtered(
+        &self,
+        id: &str,
+        path: &str,
+        max_output: u64,
+    ) -> Result<Vec<u8>, ProcessError> {
+        let mut command = self.command(&["cat-file", "--filters", &format!("--path={path}"), id]);
+        capture_output(
+            &mut command,
+            Vec::new(),
+            ProcessLimits {
+                max_output,
+                ..LIMITS
+            },
+        )
+    }
+}
+
+/// Lists branches and tags. Returns nothing outside a repository.
+pub(crate) fn ref_names(directory: &Path) -> Vec<String> {
+    let args = [
+        "for-each-ref",
+        "--format=%(refname:short)",
+        "refs/heads",
+        "refs/remotes",
+        "refs/tags",
+    ];
+    let names = Repository::at(directory).text(&args).unwrap_or_default();
+    names.lines().map(str::to_owned).collect()
+}
+
+/// Lists the tracked files that match `.gitignore`, relative to `directory`.
+pub(super) fn tracked_ignored_files(directory: &Path) -> Vec<String> {
+    let args = [
+        "ls-files",
+        "--cached",
+        "--ignored",
+        "--exclude-standard",
+        "-z",
+    ];
+    let paths = Repository::at(directory).text(&args).unwrap_or_default();
+    paths.split_terminator('\0').map(str::to_owned).collect()
+}

@@ -1,0 +1,59 @@
+//! The files of a git revision, a work tree or a plain directory, behind one interface.
+//!
+//! Paths are relative to the root and use `/`. The root itself is the empty string.
+
+mod base;
+mod blobs;
+mod confinement;
+mod git;
+mod listing;
+mod tracked;
+mod tree;
+
+pub(crate) use base::find_base;
+pub(crate) use confinement::Confinement;
+pub(crate) use git::{Commit, Repository, ref_names};
+pub(crate) use tracked::skipped_tracked_files;
+pub(crate) use tree::{FileTree, SkipReason};
+
+/// Resolves `path` against `directory`. Returns `None` if it is absolute or leaves the root.
+pub(crate) fn join_path(directory: &str, path: &str) -> Option<String> {
+    if path.starts_with('/') || cfg!(windows) && path.contains([':', '\\']) {
+        return None;
+    }
+    let mut parts = Vec::new();
+    for part in directory.split('/').chain(path.split('/')) {
+        match part {
+            "" | "." => {}
+            ".." => {
+                parts.pop()?;
+            }
+            name => parts.push(name),
+        }
+    }
+    Some(parts.join("/"))
+}
+
+/// Splits a path into its directory and file name.
+pub(crate) fn split_path(path: &str) -> (&str, &str) {
+    path.rsplit_once('/').unwrap_or(("", path))
+}
+
+/// Returns whether `path` is `directory` or is inside it.
+pub(crate) fn is_within(path: &str, directory: &str) -> bool {
+    let rest = path.strip_prefix(directory);
+    directory.is_empty() || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Returns whether the name of a file, or of one of its directories, starts with a dot.
+pub(crate) fn is_hidden(path: &str) -> bool {
+    path.split('/').any(|part| part.starts_with('.'))
+}
+
+pub(crate) fn is_manifest_name(path: &str) -> bool {
+    path.rsplit_once('.').is_some_and(|(_, extension)| {
+        ["yaml", "yml", "json"]
+            .iter()
+            .any(|known| extension.eq_ignore_ascii_case(known))
+    })
+}

@@ -1,0 +1,97 @@
+//! Determines the Gardener release and the feature gates of a landscape.
+
+use super::LoadedConfig;
+use super::args::GateArgs;
+use crate::analysis::garden::{GardenGate, read_garden_gates};
+use crate::analysis::landscape::InputFile;
+use crate::base::config::{GATES, Gates, gate_names, known_gate};
+use crate::base::deployment::SHOOT_GATES;
+use crate::base::release::GardenerRelease;
+use crate::base::source::Sources;
+use crate::host::{CliError, CliResult};
+
+/// Returns the release that the flags or the configuration file select.
+pub(crate) fn selected_release(args: &GateArgs, config: Option<&LoadedConfig>) -> GardenerRelease {
+    args.release
+        .gardener_version
+        .or_else(|| config?.file.gardener_release)
+        .unwrap_or_default()
+}
+
+/// Records the release and the Shoot gates in `sources`. Returns the other gates and any warnings.
+///
+/// Flags override the configuration file, which overrides a Garden in `inputs`.
+pub(crate) fn configure_server(
+    args: &GateArgs,
+    config: Option<&LoadedConfig>,
+    inputs: &[InputFile],
+    sources: &mut Sources,
+) -> CliResult<(Gates, Vec<String>)> {
+    let release = selected_release(args, config);
+    let mut warnings = Vec::from_iter(release.range_notice());
+    let mut chosen: Vec<(&str, bool)> = Vec::new();
+    if let Some(config) = config {
+        for gate in &config.file.feature_gates {
+            let (name, enabled) = &gate.value;
+            chosen.push((name, *enabled));
+            if let Err(reason) = known_gate(name) {
+                warnings.push(format!("{}: {reason}", config.format_location(gate.span)));
+            }
+        }
+    }
+    for (name, enabled) in &args.feature_gates {
+        chosen.push((name, *enabled));
+        warnings.extend(known_gate(name).err());
+    }
+    let garden = read_garden_gates(sources, inputs);
+    for name in gate_names() {
+        if chosen.iter().all(|(explicit, _)| *explicit != name) {
+            let enabled = garden_value(name, &garden, release, sources, &mut warnings);
+            chosen.extend(enabled.map(|enabled| (name, enabled)));
+        }
+    }
+    let gates =
+        Gates::chosen(Some(release.minor()), chosen.iter().copied()).map_err(CliError::Config)?;
+    sources.set_release(release);
+    for (name, enabled) in SHOOT_GATES
+        .map(|name| (name, false))
+        .into_iter()
+        .chain(chosen)
+    {
+        sources.deployment_mut().set_gate(name, enabled);
+    }
+    Ok((gates, warnings))
+}
+
+/// Returns the value of a gate if a Garden sets it and all Gardens agree.
+fn garden_value(
+    name: &str,
+    gates: &[GardenGate],
+    release: GardenerRelease,
+    sources: &Sources,
+    warnings: &mut Vec<String>,
+) -> Option<bool> {
+    let mut gates = gates.iter().filter(|gate| gate.name == name);
+    let first = gates.clone().find(|gate| gate.is_set)?;
+    let default = Gates::for_version(release.minor()).is_on(name);
+    let reason = if first.enabled.is_none() {
+        "its value is not a boolean".to_owned()
+    } else if GATES
+        .iter()
+        .any(|gate| gate.name == name && !gate.exists_in(release))
+    {
+        format!("Gardener {release} does not have it")
+    } else if let Some(other) = gates.find(|gate| gate.enabled.or(Some(default)) != first.enabled) {
+        format!(
+            "the Garden at {} differs; set it with --feature-gate",
+            sources.place_of(other.place)
+        )
+    } else {
+        return first.enabled;
+    };
+    warnings.push(format!(
+        "{}: ignoring feature gate {name}: {reason}",
+        sources.place_of(first.place)
+    ));
+    None
+}

@@ -1,0 +1,428 @@
+//! Parsers for option values. Errors give an example or suggest the closest valid name.
+
+use std::collections::HashSet;
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::messages::join_truncated;
+use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::base::config::{self, ProviderRules};
+use crate::base::finding::Severity;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::spelling;
+use crate::base::model::time::Time;
+use crate::base::source::LONGEST;
+use crate::check::rules;
+use crate::check::rules::suggestions::{did_you_mean, selectors};
+use crate::gardener::matching::{NamePattern, VersionPattern};
+use crate::gardener::provider;
+use crate::gardener::shoot::validation::NEWEST_KUBERNETES_MINOR;
+use crate::host::{CliError, CliResult};
+use crate::output::views::verbs::RbacSubject;
+
+/// An invalid option value.
+#[derive(Debug)]
+pub(crate) enum ValueError {
+    /// The value does not have the expected syntax.
+    Syntax {
+        problem: Option<String>,
+        expected: &'static str,
+    },
+    /// The value is not one of the known names. `hint` continues the sentence.
+    UnknownName {
+        kind: &'static str,
+        name: String,
+        hint: String,
+    },
+    /// The value is invalid for another reason.
+    Rejected(String),
+}
+
+impl ValueError {
+    fn expected(expected: &'static str) -> Self {
+        Self::Syntax {
+            problem: None,
+            expected,
+        }
+    }
+
+    fn syntax(problem: impl fmt::Display, expected: &'static str) -> Self {
+        Self::Syntax {
+            problem: Some(problem.to_string()),
+            expected,
+        }
+    }
+
+    /// Suggests the closest of the `known` names, or lists all of them.
+    pub(crate) fn unknown<'a>(
+        kind: &'static str,
+        name: &str,
+        known: impl IntoIterator<Item = &'a str>,
+    ) -> Self {
+        let known: Vec<&str> = known.into_iter().collect();
+        let hint = match spelling::near(name, known.iter().copied()) {
+            Some(closest) => format!("; did you mean `{closest}`?"),
+            None => format!(" (available: {})", known.join(", ")),
+        };
+        Self::UnknownName {
+            kind,
+            name: name.to_owned(),
+            hint,
+        }
+    }
+}
+
+impl fmt::Display for ValueError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Syntax { problem, expected } => match problem {
+                Some(problem) => write!(f, "{problem}; expected {expected}"),
+                None => write!(f, "expected {expected}"),
+            },
+            Self::UnknownName { kind, name, hint } => write!(f, "unknown {kind} `{name}`{hint}"),
+            Self::Rejected(message) => f.write_str(message),
+        }
+    }
+}
+
+impl std::error::Error for ValueError {}
+
+/// An absolute time, or a duration from now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TimeArg {
+    At(Time),
+    /// This number of seconds from now.
+    In(i64),
+}
+
+impl TimeArg {
+    pub(crate) fn resolve(self, now: Time) -> Time {
+        match self {
+            Self::At(time) => time,
+            Self::In(seconds) => Time::from_unix(now.unix().saturating_add(seconds)),
+        }
+    }
+
+    /// Resolves `when`, defaulting to `now`.
+    pub(crate) fn or_now(when: Option<Self>, now: Time) -> Time {
+        when.map_or(now, |when| when.resolve(now))
+    }
+}
+
+/// The maximum duration: a thousand years.
+const MAX_HOURS: i64 = 1000 * 366 * 24;
+
+/// Parses an RFC 3339 timestamp, a date (midnight UTC), or a duration such as `90d`, `2w` or `12h`.
+pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
+    if let (10, Ok(midnight)) = (text.len(), Time::parse_now(&format!("{text}T00:00:00Z"))) {
+        return Ok(TimeArg::At(midnight));
+    }
+    let expected = "a date (2027-01-31), an RFC 3339 timestamp (2027-01-31T00:00:00Z) or a \
+                    duration from now (90d, 2w, 12h)";
+    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    let (number, unit) = text.split_at(digits);
+    let is_letter = |c: char| c.is_ascii_alphabetic();
+    // For a word such as `tomorrow`, the details of the timestamp parser would only confuse.
+    if number.is_empty() && !text.is_empty() && !text.starts_with(char::is_whitespace) {
+        return Err(ValueError::expected(expected));
+    }
+    if unit.is_empty() && (1..4).contains(&digits) {
+        return Err(ValueError::syntax(
+            format!("missing time unit, as in `{number}d`"),
+            expected,
+        ));
+    }
+    if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
+        return Time::parse_now(text)
+            .map(TimeArg::At)
+            .map_err(|error| ValueError::syntax(error, expected));
+    }
+    let hours = match unit {
+        "h" => 1,
+        "d" => 24,
+        "w" => 7 * 24,
+        _ => {
+            return Err(ValueError::syntax(
+                format!("unknown time unit `{unit}`"),
+                expected,
+            ));
+        }
+    };
+    number
+        .parse::<i64>()
+        .ok()
+        .and_then(|number| number.checked_mul(hours))
+        .filter(|hours| *hours <= MAX_HOURS)
+        .map(|hours| TimeArg::In(hours * 3600))
+        .ok_or_else(|| {
+            ValueError::syntax(format!("{text} is more than a thousand years"), expected)
+        })
+}
+
+/// Parses `RULE=LEVEL`.
+pub(crate) fn parse_severity_override(text: &str) -> Result<(String, Severity), ValueError> {
+    let expected = "RULE=LEVEL such as lifecycle/dropped-on-create=error";
+    let (rule, level) = text.split_once('=').ok_or(ValueError::expected(expected))?;
+    let level = Severity::ALL
+        .into_iter()
+        .find(|severity| severity.as_str() == level)
+        .ok_or_else(|| {
+            ValueError::unknown("severity", level, Severity::ALL.map(Severity::as_str))
+        })?;
+    Ok((parse_rule_selector(rule)?, level))
+}
+
+/// Parses a rule name, a group name or `all`.
+pub(crate) fn parse_rule_selector(text: &str) -> Result<String, ValueError> {
+    if rules::all().any(|rule| config::selector_specificity(text, rule.name).is_some()) {
+        return Ok(text.to_owned());
+    }
+    let hint = did_you_mean(text, selectors())
+        .unwrap_or_else(|| "run `cpcap rules` for a list".to_owned());
+    Err(ValueError::UnknownName {
+        kind: "rule or group",
+        name: text.to_owned(),
+        hint: format!("; {hint}"),
+    })
+}
+
+/// Parses a provider type or `off`.
+pub(crate) fn parse_provider_rules(text: &str) -> Result<ProviderRules, ValueError> {
+    if text == "off" {
+        return Ok(ProviderRules::Off);
+    }
+    if provider::find(text).is_some() {
+        return Ok(ProviderRules::Always(text.to_owned()));
+    }
+    let known = provider::ALL.iter().map(|provider| provider.name);
+    Err(ValueError::unknown("provider", text, known.chain(["off"])))
+}
+
+/// Parses a feature gate setting, `NAME=BOOL`.
+pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueError> {
+    let expected = "NAME=true or NAME=false, such as VersionClassificationLifecycle=true";
+    let (name, value) = text.split_once('=').ok_or(ValueError::expected(expected))?;
+    let value = match value {
+        "true" => true,
+        "false" => false,
+        _ => {
+            return Err(ValueError::syntax(
+                format!("`{value}` is not a boolean"),
+                expected,
+            ));
+        }
+    };
+    Ok((name.to_owned(), value))
+}
+
+/// Validates a `.gitignore` pattern.
+pub(crate) fn parse_path_pattern(text: &str) -> Result<String, ValueError> {
+    let mut builder = ignore::gitignore::GitignoreBuilder::new("");
+    match builder.add_line(None, text) {
+        Ok(_) if text.starts_with('#') => Err(ValueError::syntax(
+            "a leading `#` starts a comment",
+            "`\\#`",
+        )),
+        Ok(_) => Ok(text.to_owned()),
+        Err(error) => Err(ValueError::syntax(
+            format!("invalid pattern: {error}"),
+            "a .gitignore pattern such as legacy/ or *.tmpl.yaml",
+        )),
+    }
+}
+
+pub(crate) fn parse_classification(text: &str) -> Result<Classification, ValueError> {
+    let known = Classification::ALL.map(Classification::as_str);
+    Classification::parse(text).ok_or_else(|| ValueError::unknown("classification", text, known))
+}
+
+/// Parses a size such as `1048576` or `64MiB` into bytes.
+pub(crate) fn parse_size(text: &str) -> Result<u64, ValueError> {
+    let expected = || {
+        ValueError::syntax(
+            format!("`{text}` is not a size"),
+            "bytes or a number with KiB, MiB or GiB, such as 128MiB",
+        )
+    };
+    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    let factor = match text[digits..].trim_start() {
+        "" | "B" => 1,
+        "KiB" => 1 << 10,
+        "MiB" => 1 << 20,
+        "GiB" => 1 << 30,
+        _ => return Err(expected()),
+    };
+    let bytes = text[..digits]
+        .parse::<u64>()
+        .ok()
+        .and_then(|number| number.checked_mul(factor))
+        .ok_or_else(expected)?;
+    if bytes > u64::from(LONGEST) {
+        Err(ValueError::syntax(
+            format!("`{text}` is too large"),
+            "less than 2GiB",
+        ))
+    } else {
+        Ok(bytes)
+    }
+}
+
+/// Formats a size in the largest exact unit, such as `64 MiB`.
+pub(crate) fn format_size(bytes: u64) -> String {
+    [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)]
+        .into_iter()
+        .find(|(_, factor)| bytes > 0 && bytes.is_multiple_of(*factor))
+        .map_or_else(
+            || format!("{bytes} {}", if bytes == 1 { "byte" } else { "bytes" }),
+            |(unit, factor)| format!("{} {unit}", bytes / factor),
+        )
+}
+
+/// Splits the positional arguments of `add` and `retire` into the profile entry and the input paths.
+/// `usage` shows the syntax for an image version.
+pub(crate) fn parse_entry<'a>(
+    kind: EntryKind,
+    words: &'a [String],
+    usage: &str,
+    cwd: &Path,
+) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
+    let mut words = words.iter().map(String::as_str);
+    let first = words.next().unwrap_or_default();
+    let (image, name) = match kind {
+        EntryKind::ImageVersion => first
+            .split_once(':')
+            .or_else(|| Some((first, words.next()?)))
+            .ok_or_else(|| {
+                CliError::usage(format!("specify both the image and the version: `{usage}`"))
+            })?,
+        _ => ("", first),
+    };
+    // Catch a second version or machine type before the first one is edited.
+    let is_path = |word: &str| {
+        word == "-"
+            || word.contains(['/', '*', '?', '['])
+            || [".yaml", ".yml", ".json"]
+                .iter()
+                .any(|extension| word.ends_with(*extension))
+            || cwd.join(word).exists()
+    };
+    if let Some(word) = words.clone().find(|word| !is_path(word)) {
+        return Err(CliError::usage(format!(
+            "`{word}` is not a file or directory; specify one entry at a time"
+        )));
+    }
+    Ok((
+        EntryKey {
+            what: kind,
+            image,
+            name,
+        },
+        words.map(PathBuf::from).collect(),
+    ))
+}
+
+/// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
+pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
+    const MAX_LISTED: usize = 6;
+    let mut seen = HashSet::new();
+    let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
+    match spelling::near(text, names.iter().copied()) {
+        Some(name) => format!("; did you mean `{name}`?"),
+        None if names.is_empty() => String::new(),
+        None => format!(
+            " (available: {})",
+            join_truncated(names, MAX_LISTED / 2, MAX_LISTED)
+        ),
+    }
+}
+
+/// Parses an RBAC user name.
+pub(crate) fn parse_user(text: &str) -> Result<RbacSubject, ValueError> {
+    parse_name(text).map(RbacSubject::User)
+}
+
+/// Parses an RBAC group name.
+pub(crate) fn parse_group(text: &str) -> Result<RbacSubject, ValueError> {
+    parse_name(text).map(RbacSubject::Group)
+}
+
+fn parse_name(text: &str) -> Result<String, ValueError> {
+    if text.trim().is_empty() {
+        Err(ValueError::expected("a non-empty name"))
+    } else {
+        Ok(text.to_owned())
+    }
+}
+
+/// Parses a service account, `NAMESPACE:NAME`.
+pub(crate) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueError> {
+    let name = text.strip_prefix("system:serviceaccount:").unwrap_or(text);
+    match name.split_once(':') {
+        Some((namespace, name))
+            if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>
+        {
+            Ok(RbacSubject::ServiceAccount {
+                namespace: namespace.to_owned(),
+                name: name.to_owned(),
+            })
+        }
+        _ => Err(ValueError::expected(
+            "NAMESPACE:NAME such as garden-project:deployer",
+        )),
+    }
+}
+
+/// The value of `--image`: `NAME` or `NAME:VERSION`.
+#[derive(Clone, Debug)]
+pub(crate) struct ImageSelector {
+    name: NamePattern,
+    version: Option<VersionPattern>,
+}
+
+impl ImageSelector {
+    pub(crate) fn parse(text: &str) -> Result<Self, ValueError> {
+        let (name, version) = match text.split_once(':') {
+            Some(("", _) | (_, "")) => return Err(ValueError::expected("NAME or NAME:VERSION")),
+            Some((name, version)) => (name, Some(version)),
+            None => (text, None),
+        };
+        Ok(Self {
+            name: NamePattern::parse(name).map_err(ValueError::Rejected)?,
+            version: version
+                .map(VersionPattern::parse)
+                .transpose()
+                .map_err(ValueError::Rejected)?,
+        })
+    }
+
+    pub(crate) fn names(images: &[Self]) -> Vec<NamePattern> {
+        images.iter().map(|image| image.name.clone()).collect()
+    }
+
+    /// Combines the versions in `images` with those of `--version`, which apply to every image.
+    pub(crate) fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
+        let mut versions = shared.to_vec();
+        if images.iter().any(|image| image.version.is_some()) {
+            let any_version = VersionPattern::parse("*")
+                .ok()
+                .filter(|_| shared.is_empty());
+            versions.extend(images.iter().filter_map(|image| {
+                let version = image.version.as_ref().or(any_version.as_ref())?;
+                Some(version.clone().for_image(image.name.clone()))
+            }));
+        }
+        versions
+    }
+}
+
+/// Parses `1.35` or `v1.35.2` into the minor version.
+pub(crate) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
+    config::gardener_minor(text)
+        .ok()
+        .filter(|minor| *minor <= NEWEST_KUBERNETES_MINOR)
+        .ok_or_else(|| {
+            ValueError::Rejected(format!(
+                "expected a Kubernetes version up to 1.{NEWEST_KUBERNETES_MINOR}"
+            ))
+        })
+}
