@@ -30,6 +30,8 @@ pub mod cli;
 mod edit;
 pub mod gardener;
 mod host;
+#[doc(hidden)]
+pub mod lsp;
 pub mod ops;
 #[doc(hidden)]
 pub mod output;

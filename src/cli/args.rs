@@ -24,7 +24,7 @@ use crate::cli::commands::schema::args::SchemaArgs;
 use crate::cli::commands::table::args::TableArgs;
 use crate::cli::commands::uses::args::UsesArgs;
 use crate::cli::commands::verbs::args::VerbsArgs;
-use crate::cli::lsp::args::LspArgs;
+use crate::lsp::args::LspArgs;
 
 const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Green.on_default().bold())

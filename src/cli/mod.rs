@@ -8,7 +8,6 @@ mod destination;
 mod edits;
 mod fixes;
 mod help;
-pub(crate) mod lsp;
 mod plugin;
 mod problems;
 mod shoot_selection;
@@ -25,6 +24,7 @@ pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
 
 use crate::host::{CliError, CliResult, disk, io, progress};
+use crate::lsp;
 use args::CliCommand;
 use commands::{
     add, check, completions, config, diff, explain, init, lint, maintain, man, match_, migrate,

@@ -12,7 +12,6 @@ pub use crate::{
     analysis::messages as words,
     base::threads,
     check::rules,
-    cli::lsp::features as lsp,
     gardener::{capability, merge, provider, shoot},
     ops::{add, migrate},
     output::{findings as report, pages as page, schemas as editor},

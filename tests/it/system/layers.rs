@@ -39,8 +39,9 @@ fn modules() -> BTreeMap<String, String> {
 }
 
 /// Each layer may import only those before it.
-const LAYERS: [&str; 10] = [
-    "base", "gardener", "analysis", "edit", "check", "ops", "output", "host", "sources", "cli",
+const LAYERS: [&str; 11] = [
+    "base", "gardener", "analysis", "edit", "check", "ops", "output", "host", "sources", "lsp",
+    "cli",
 ];
 
 /// The source of a module without comments and unit tests.

@@ -11,7 +11,7 @@ use lsp_types::{
 
 use super::server::{LanguageServer, OpenDocument};
 use crate::base::source::FileId;
-use crate::cli::lsp::features::{self, DocumentUris};
+use crate::lsp::features::{self, DocumentUris};
 
 impl LanguageServer<'_> {
     /// Reports each file that has or previously had diagnostics. Unchanged results are not resent.

@@ -8,7 +8,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
-use crate::cli::lsp::features::{self, PositionEncoding};
+use crate::lsp::features::{self, PositionEncoding};
 use crate::sources::repository::Confinement;
 use crate::sources::settings::validate_config;
 

@@ -24,12 +24,12 @@ use serde_json::Value as Json;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintOutcome;
-use crate::cli::lsp::capabilities::ClientSupport;
-use crate::cli::lsp::features::{self, DocumentUris, HintOptions};
-use crate::cli::lsp::folder::{LoadedFolder, ServerEnvironment};
-use crate::cli::lsp::plain_text::strip_markdown;
-use crate::cli::lsp::rule_docs::RuleDocFiles;
-use crate::cli::lsp::uris;
+use crate::lsp::capabilities::ClientSupport;
+use crate::lsp::features::{self, DocumentUris, HintOptions};
+use crate::lsp::folder::{LoadedFolder, ServerEnvironment};
+use crate::lsp::plain_text::strip_markdown;
+use crate::lsp::rule_docs::RuleDocFiles;
+use crate::lsp::uris;
 
 /// What the main loop does after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

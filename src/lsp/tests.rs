@@ -13,11 +13,11 @@ use super::folder::ServerEnvironment;
 use super::server::LanguageServer;
 use super::uris;
 use crate::base::model::time::Time;
-use crate::cli::lsp::features::READINGS;
 use crate::host::io::system_time;
+use crate::lsp::features::READINGS;
 
-const PROFILE: &str = include_str!("../../../testdata/maintain/profile.yaml");
-const SHOOTS: &str = include_str!("../../../testdata/maintain/shoots.yaml");
+const PROFILE: &str = include_str!("../../testdata/maintain/profile.yaml");
+const SHOOTS: &str = include_str!("../../testdata/maintain/shoots.yaml");
 
 #[derive(clap::Parser)]
 struct TestCommandLine {

@@ -15,10 +15,10 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
 use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
-use crate::cli::lsp::args::LspArgs;
-use crate::cli::lsp::features::check::{FolderReport, SuccessCount};
 use crate::host::io::system_time;
 use crate::host::{Exit, Io};
+use crate::lsp::args::LspArgs;
+use crate::lsp::features::check::{FolderReport, SuccessCount};
 use crate::sources::values::TimeArg;
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {

@@ -9,8 +9,8 @@ use lsp_types::{
 };
 use serde_json::Value as Json;
 
-use crate::cli::lsp::features::{self, PositionEncoding};
-use crate::cli::lsp::plain_text;
+use crate::lsp::features::{self, PositionEncoding};
+use crate::lsp::plain_text;
 
 /// The client capabilities that the server adapts to.
 #[derive(Clone, Copy, Debug, Default)]

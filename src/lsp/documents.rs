@@ -19,10 +19,8 @@ use super::server::{
 use crate::base::model::time::Time;
 use crate::base::source::FileId;
 use crate::check::lint::LintOutcome;
-use crate::cli::lsp::features::{
-    self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites,
-};
-use crate::cli::lsp::{config, uris};
+use crate::lsp::features::{self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites};
+use crate::lsp::{config, uris};
 
 impl LanguageServer<'_> {
     pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {

@@ -16,7 +16,7 @@ use crate::sources::settings::args::SettingsArgs;
     mut_arg("deny", |arg| arg.hide(true)),
     mut_arg("stdin_filename", |arg| arg.hide(true))
 )]
-pub(in crate::cli) struct LspArgs {
+pub(crate) struct LspArgs {
     /// Diagnose the setup in this directory and exit.
     #[arg(long)]
     pub check: bool,

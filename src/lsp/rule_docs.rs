@@ -3,9 +3,9 @@
 
 use lsp_types::Uri;
 
-use crate::cli::lsp::features;
-use crate::cli::lsp::uris;
 use crate::host::disk;
+use crate::lsp::features;
+use crate::lsp::uris;
 
 /// A temporary directory that is created on first use and removed on exit.
 #[derive(Default)]

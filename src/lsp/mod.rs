@@ -1,17 +1,21 @@
 //! `cpcap lsp`: the language server's main loop. One thread handles all messages, so responses
 //! always reflect the latest edit.
 
-pub(super) mod args;
+#![allow(
+    clippy::disallowed_methods,
+    reason = "the server reads the files of its workspace"
+)]
+
+pub(crate) mod args;
 mod capabilities;
-mod check;
 mod config;
 mod documents;
-#[doc(hidden)]
-pub mod features;
+pub(crate) mod features;
 mod folder;
 mod framing;
 mod plain_text;
 mod rule_docs;
+mod self_check;
 mod server;
 mod setup;
 #[cfg(test)]
@@ -35,15 +39,17 @@ use folder::ServerEnvironment;
 use framing::IncomingFrame;
 use server::{LanguageServer, LoopControl};
 
+pub use features::*;
+
 /// The delay before linting after an edit, so that a burst of keystrokes causes one run.
 const DEBOUNCE: Duration = Duration::from_millis(60);
 
 /// The maximum number of queued messages. Beyond it, the client blocks.
 const MAX_QUEUED_MESSAGES: usize = 1024;
 
-pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     if args.check {
-        return check::run(args, io);
+        return self_check::run(args, io);
     }
     let Io {
         stdout, env, cwd, ..

@@ -14,8 +14,8 @@ use serde_json::{Value as Json, json};
 
 use super::server::{LanguageServer, OpenDocument};
 use crate::analysis::garden::may_contain_garden;
-use crate::cli::lsp::capabilities::ClientSupport;
-use crate::cli::lsp::{config, uris};
+use crate::lsp::capabilities::ClientSupport;
+use crate::lsp::{config, uris};
 
 /// The files to watch.
 const FILES: &str = "**/*.{yaml,yml,json}";
@@ -161,7 +161,7 @@ impl LanguageServer<'_> {
     /// Registers for configuration changes.
     pub(super) fn watch_settings(&mut self) {
         if self.client.registers_settings {
-            let options = json!({"section": crate::cli::lsp::features::SECTION});
+            let options = json!({"section": crate::lsp::features::SECTION});
             let method = notifications::DidChangeConfiguration::METHOD;
             self.register("settings", method, Some(options));
         }
