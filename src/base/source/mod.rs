@@ -2,6 +2,7 @@
 
 mod line_origins;
 mod revisions;
+pub(crate) mod units;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
@@ -561,6 +562,8 @@ pub struct Sources {
     files: Vec<Arc<Source>>,
     deployment: Deployment,
     pub(crate) gaps: Vec<InputGap>,
+    /// How deployers apply the objects.
+    pub(crate) units: Arc<units::LandscapeUnits>,
     /// The files that differ, if these are two revisions of a repository.
     changes: Option<Arc<BTreeMap<FileId, FileChange>>>,
 }

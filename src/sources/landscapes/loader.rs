@@ -14,6 +14,7 @@ use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::GROUP;
+use crate::base::source::units::LandscapeUnits;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::host::paths::matches_patterns;
 use crate::host::{CliError, CliResult};
@@ -46,6 +47,7 @@ pub(crate) struct LandscapeManifests {
     pub gaps: Vec<InputGap>,
     /// The apply mode that the sources imply.
     pub apply_mode: Option<ApplyMode>,
+    pub units: Arc<LandscapeUnits>,
     /// See [`Definitions::deployed_together`].
     pub deployed_together: HashSet<FileId>,
     pub repeated: Vec<RepeatedManifest>,

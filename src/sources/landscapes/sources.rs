@@ -1,6 +1,7 @@
 //! Loads the sources that the `landscapes` section lists.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::deployment::ApplyMode;
@@ -151,6 +152,7 @@ impl ManifestLoader<'_> {
             new,
             gaps: Vec::new(),
             apply_mode,
+            units: Arc::default(),
             repeated,
             is_removed: false,
         }

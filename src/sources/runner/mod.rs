@@ -7,6 +7,7 @@ mod stored;
 
 use std::collections::HashSet;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
@@ -157,6 +158,7 @@ impl LoadedInputs<'_> {
 
     /// Uses the apply mode of the landscape's sources, unless a flag or setting chose one.
     fn imply_apply_mode(&mut self, manifests: &LandscapeManifests) {
+        self.sources.units = Arc::clone(&manifests.units);
         let deployment = self.sources.deployment_mut();
         if let Some(mode) = manifests
             .apply_mode
