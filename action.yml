@@ -10,6 +10,12 @@ inputs:
   paths:
     description: Files, directories and globs for `lint`, one per line
     default: .
+  rendered-old:
+    description: The output of your own renderer for the base, as `[LANDSCAPE=]PATH`, one per line. Selects `check --rendered`
+    default: ""
+  rendered-new:
+    description: The output for the change, with one line for each line of `rendered-old`
+    default: ""
   version:
     description: The release to install, such as 0.1.0. Defaults to the action's own revision
     default: ""
@@ -123,6 +129,8 @@ runs:
       env:
         COMMAND: ${{ inputs.command }}
         LINT_PATHS: ${{ inputs.paths }}
+        RENDERED_OLD: ${{ inputs.rendered-old }}
+        RENDERED_NEW: ${{ inputs.rendered-new }}
         BINARY: ${{ inputs.binary }}
         FORMAT: ${{ inputs.format }}
         FAIL_LEVEL: ${{ inputs.fail-level }}
@@ -138,6 +146,31 @@ runs:
         while IFS= read -r line; do
           if [ -n "$line" ]; then extra+=("$line"); fi
         done <<< "$EXTRA_ARGS"
+        fail() {
+          echo "::error::$1" >&2
+          echo "exit-code=2" >> "$GITHUB_OUTPUT"
+          exit 2
+        }
+        old=() new=()
+        while IFS= read -r line; do
+          if [ -n "$line" ]; then old+=("$line"); fi
+        done <<< "$RENDERED_OLD"
+        while IFS= read -r line; do
+          if [ -n "$line" ]; then new+=("$line"); fi
+        done <<< "$RENDERED_NEW"
+        if [ "${#old[@]}" != "${#new[@]}" ]; then
+          fail "rendered-old and rendered-new must have the same number of lines."
+        fi
+        for index in "${!old[@]}"; do
+          extra+=(--rendered "${old[index]}" "${new[index]}")
+        done
+        is_rendered=false
+        if [ "${#old[@]}" != 0 ] || grep -qxF -- --rendered <<< "$EXTRA_ARGS"; then
+          if [ "$COMMAND" = lint ] || [ "$LINT_PATHS" != . ]; then
+            fail "Rendered output is for check, and cannot be combined with 'command: lint' or paths."
+          fi
+          COMMAND=check is_rendered=true
+        fi
         accepts_args() { "$cpcap" "$1" "${extra[@]}" --help > /dev/null 2>&1; }
         if [ "$COMMAND" = auto ]; then
           COMMAND=lint
@@ -165,7 +198,9 @@ runs:
         # Remove the results of an earlier step.
         rm -f -- "$annotations" "$report" ${SARIF_FILE:+"$SARIF_FILE"}
         args+=("${extra[@]}")
-        if [ "$COMMAND" = check ]; then
+        if [ "$is_rendered" = true ]; then
+          args+=(--format "markdown=$report")
+        elif [ "$COMMAND" = check ]; then
           args+=(--format "markdown=$report")
           if [ "$(git rev-parse --is-shallow-repository)" = true ]; then
             git fetch --quiet --no-tags --unshallow origin '+refs/heads/*:refs/remotes/origin/*' "$(git rev-parse HEAD)" ||
@@ -189,9 +224,7 @@ runs:
           fi
           # A checkout of the base would be compared with itself, and pass.
           if [ -n "$head" ] && ! git merge-base --is-ancestor "$head" HEAD 2> /dev/null; then
-            echo "::error::The proposed change is not checked out. Check out its head or merge commit, with fetch-depth: 0." >&2
-            echo "exit-code=2" >> "$GITHUB_OUTPUT"
-            exit 2
+            fail "The proposed change is not checked out. Check out its head or merge commit, with fetch-depth: 0."
           fi
         else
           # `check` always renders, so the default branch is read as its pull requests were.

@@ -66,13 +66,8 @@ impl ExportPlan {
             plan.add_argument(ExportOrigin::Cluster, None, Precedence::Live, cwd);
         }
         for value in &args.stored {
-            let binding = value.to_str().and_then(|value| value.split_once('='));
-            let binding = binding
-                .filter(|(name, _)| !name.contains(['/', '\\']) && !cwd.join(value).exists());
-            let (landscape, path) = match binding {
-                Some((name, path)) => (Some(name.to_owned()), Path::new(path)),
-                None => (None, value.as_path()),
-            };
+            let (landscape, path) = split_landscape(value, cwd);
+            let landscape = landscape.map(str::to_owned);
             let origin = match path.as_os_str() == "-" {
                 true => ExportOrigin::Stdin,
                 false => ExportOrigin::Path(path.to_owned()),
@@ -172,6 +167,15 @@ impl ExportPlan {
         let paths = self.paths.iter();
         let lists = paths.filter(|path| is_export_file(path, 0, cwd));
         lists.cloned().collect()
+    }
+}
+
+/// Splits the value `[LANDSCAPE=]PATH` of a flag. An existing path may contain `=`.
+pub(crate) fn split_landscape<'v>(value: &'v Path, cwd: &Path) -> (Option<&'v str>, &'v Path) {
+    let binding = value.to_str().and_then(|value| value.split_once('='));
+    match binding.filter(|(name, _)| !name.contains(['/', '\\']) && !cwd.join(value).exists()) {
+        Some((name, path)) => (Some(name), Path::new(path)),
+        None => (None, value),
     }
 }
 

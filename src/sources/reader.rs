@@ -26,6 +26,8 @@ use crate::sources::settings::{self, LoadedConfig};
 pub(crate) struct InputReader<'a> {
     options: &'a InputArgs,
     config: Option<LoadedConfig>,
+    /// The landscapes that the command line names, which count if none are configured.
+    declared: Vec<LandscapeConfig>,
     exclude: Gitignore,
     exports: ExportPlan,
     /// The warnings printed so far. Shared, so that landscapes do not repeat them.
@@ -48,6 +50,7 @@ impl<'a> InputReader<'a> {
             options,
             exports: ExportPlan::new(&options.stored, config.as_ref(), &io.cwd),
             config,
+            declared: Vec::new(),
             exclude,
             warned: Rc::default(),
         })
@@ -58,8 +61,18 @@ impl<'a> InputReader<'a> {
     }
 
     pub(crate) fn landscapes(&self) -> &[LandscapeConfig] {
-        self.config()
-            .map_or(&[], |config| config.file.landscapes.as_slice())
+        match self.config().map(|config| &config.file.landscapes) {
+            Some(configured) if !configured.is_empty() => configured,
+            _ => &self.declared,
+        }
+    }
+
+    pub(crate) fn declare_landscapes(&mut self, names: Vec<String>) {
+        let declare = |name| LandscapeConfig {
+            name,
+            ..LandscapeConfig::default()
+        };
+        self.declared = names.into_iter().map(declare).collect();
     }
 
     /// Whether a flag or the configuration file asks for rendering.

@@ -43,5 +43,6 @@ pub(crate) use loader::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use preview::{LandscapePreview, RenderedLandscape};
 pub(crate) use proposal::propose_landscapes;
+pub(crate) use review::find_added_suppressions;
 pub(crate) use selection::select_landscapes;
 pub(crate) use workspace::Workspace;

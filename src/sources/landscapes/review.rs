@@ -117,7 +117,7 @@ impl ManifestLoader<'_> {
 }
 
 /// Reports the suppression comments and annotations that the base does not have.
-pub(super) fn find_added_suppressions(
+pub(crate) fn find_added_suppressions(
     landscape: &LandscapeManifests,
     sources: &Sources,
 ) -> Vec<PolicyChange> {

@@ -26,6 +26,12 @@ pub(in crate::cli) struct CheckArgs {
     /// the default branch.
     #[arg(long, value_name = "REV", help_heading = "Input")]
     pub base: Option<String>,
+    /// Compare two files or directories that your own tool rendered.
+    ///
+    /// Needs no git, and runs no renderer. Write LANDSCAPE=OLD LANDSCAPE=NEW to name the landscape.
+    /// Can be repeated.
+    #[arg(long, num_args = 2, value_names = ["OLD", "NEW"], conflicts_with_all = ["base", "render", "allow_remote", "render_timeout", "skip_unrelated"], help_heading = "Input")]
+    pub rendered: Vec<PathBuf>,
     #[command(flatten)]
     pub input: InputArgs,
 
@@ -65,11 +71,12 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
   1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
-  2  The usage is invalid, or a git or render command failed
+  2  The usage or input is invalid, or a git or render command failed
 
 Examples:
   cpcap check
   cpcap check --base origin/release --landscape live
+  cpcap check --rendered old/ new/
   cpcap check --format human --format markdown=comment.md";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]

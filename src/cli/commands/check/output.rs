@@ -14,6 +14,7 @@ use crate::output::json;
 use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
 use crate::output::views::check::CheckReport;
 use crate::output::views::diff::ReportExtent;
+use crate::sources::inputs::has_manifest_extension;
 use crate::sources::repository::{FileTree, is_manifest_name};
 
 /// Fails if an output file is a YAML file, or a JSON file of the base revision.
@@ -22,15 +23,34 @@ pub(super) fn reject_overwriting_inputs(
     base: &FileTree,
     cwd: &Path,
 ) -> CliResult<()> {
-    for file in destinations
-        .iter()
-        .filter_map(|destination| destination.file.as_ref())
-    {
+    let is_input = |path: String| {
+        is_manifest_name(&path) && (base.contains(&path) || !path.ends_with(".json"))
+    };
+    reject_overwriting(destinations, cwd, &|file| {
+        base.relative_path(file).is_some_and(is_input)
+    })
+}
+
+/// Fails if an output file is one of the `rendered` paths, or a manifest below one.
+pub(super) fn reject_overwriting_rendered(
+    destinations: &[Destination<CheckFormat>],
+    rendered: &[&Path],
+    cwd: &Path,
+) -> CliResult<()> {
+    reject_overwriting(destinations, cwd, &|file| {
+        let mut roots = rendered.iter().map(|path| normalize_path(&cwd.join(path)));
+        roots.any(|root| file == root || file.starts_with(root) && has_manifest_extension(file))
+    })
+}
+
+fn reject_overwriting(
+    destinations: &[Destination<CheckFormat>],
+    cwd: &Path,
+    is_input: &dyn Fn(&Path) -> bool,
+) -> CliResult<()> {
+    for file in destinations.iter().flat_map(|output| &output.file) {
         let absolute = normalize_path(&cwd.join(file));
-        let is_input = |path: String| {
-            is_manifest_name(&path) && (base.contains(&path) || !path.ends_with(".json"))
-        };
-        if absolute.exists() && base.relative_path(&absolute).is_some_and(is_input) {
+        if absolute.exists() && is_input(&absolute) {
             return Err(CliError::usage(format!(
                 "the report would overwrite {}, which is an input",
                 file.display()
@@ -104,7 +124,10 @@ fn format_report(
         CheckFormat::Json => return Ok(json::to_pretty_string(&report.json(sources))?.into_bytes()),
         CheckFormat::Html => {
             let compared = ComparisonInfo {
-                inputs: ComparedInputs::Git(report.base.clone(), Vec::new()),
+                inputs: match &report.rendered {
+                    Some(new) => ComparedInputs::Paths(vec![report.base.clone(), new.clone()]),
+                    None => ComparedInputs::Git(report.base.clone(), Vec::new()),
+                },
                 now,
                 is_time_explicit: args.clock.now.is_some(),
             };

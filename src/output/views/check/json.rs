@@ -30,8 +30,12 @@ pub(crate) struct CheckJson<'a> {
     timeline: Vec<EventJson>,
     /// What the check saw of the change.
     coverage: CoverageJson,
-    /// The revision that the work tree was compared with.
+    /// The revision that the work tree was compared with, or the old paths of `--rendered`.
     base: &'a str,
+    /// The new paths of `--rendered`. If present, the check saw neither their sources nor changes to
+    /// its own settings and exports, and `coverage` does not include those.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    rendered: Option<&'a str>,
     /// The findings of all landscapes.
     findings: Vec<FindingJson>,
     /// The landscapes that were checked.
@@ -96,6 +100,7 @@ impl CheckReport {
             timeline: EventJson::list(&self.summary.timeline),
             coverage: CoverageJson::new(&self.summary),
             base: &self.base,
+            rendered: self.rendered.as_deref(),
             findings: (self.findings.iter())
                 .map(|finding| finding.json(sources))
                 .collect(),

@@ -25,6 +25,8 @@ pub(crate) use json::CheckJson;
 pub(crate) struct CheckReport {
     /// The name of the base revision.
     pub base: String,
+    /// The name of the new revision, if the user rendered it and its sources were not read.
+    pub rendered: Option<String>,
     pub summary: Summary,
     /// What was done with each changed file.
     pub files: Vec<ChangedFile>,

@@ -10,6 +10,9 @@ use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merg
 /// The hint names up to this many Shoots.
 const MAX_ACCEPTED_NAMES: usize = 3;
 
+const SOURCES_NOT_SEEN: &str =
+    "Saw only rendered output, not its sources or changes to the settings and exports";
+
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub(crate) fn change_report(&self) -> ChangeReport {
@@ -53,6 +56,9 @@ impl CheckReport {
         }
         if status != ReportStatus::Failed && self.summary.changed_objects == 0 && !self.expand {
             report.coverage.clear();
+        }
+        if self.rendered.is_some() {
+            report.coverage.push(SOURCES_NOT_SEEN.to_owned());
         }
         report.entries = entries;
         report

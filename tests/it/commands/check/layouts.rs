@@ -1,11 +1,11 @@
-//! Applies the changes in `testdata/check/changes.yaml` to one repository in four layouts.
+//! Applies the changes in `testdata/check/changes.yaml` to one repository in several layouts.
 
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
 use super::sources::{flux_kustomization, helm_release};
-use super::{commit, failures, fixture};
+use super::{commit, failures, failures_with, fixture};
 use crate::common::Dir;
 
 #[derive(Default, Deserialize)]
@@ -25,6 +25,8 @@ enum Layout {
     Helm,
     /// `canary` gets its profile from a HelmRelease, and `live` from a patch in a Flux Kustomization.
     Flux,
+    /// Another tool has rendered the files of `Plain`, without git.
+    Rendered,
 }
 
 const HELM_LANDSCAPES: &str = "\
@@ -80,7 +82,9 @@ impl Layout {
 
     fn write_profile(self, dir: &Dir, landscape: &str, profile: &str) {
         match self {
-            Self::Plain => dir.write(&format!("{landscape}/profile.yaml"), profile),
+            Self::Plain | Self::Rendered => {
+                dir.write(&format!("{landscape}/profile.yaml"), profile)
+            }
             Self::Kustomize => {
                 dir.write("base/profile.yaml", fixture("profile.yaml"));
                 dir.write("base/kustomization.yaml", "resources: [profile.yaml]\n");
@@ -126,10 +130,20 @@ impl Layout {
         assert!(harmful >= 15 && changes.len() - harmful >= 15);
         let dir = Dir::new();
         self.write(&dir, &Change::default());
-        commit(&dir);
+        let old = Dir::new();
+        match self {
+            Self::Rendered => self.write(&old, &Change::default()),
+            _ => commit(&dir),
+        }
+        let [canary, live] =
+            ["canary", "live"].map(|name| format!("{name}={}", old.path().join(name).display()));
+        let rendered = ["--rendered", &canary, "canary", "--rendered", &live, "live"];
         let check = |change: Change| {
             self.write(&dir, &change);
-            let reasons = failures(&dir);
+            let reasons = match self {
+                Self::Rendered => failures_with(&dir, &rendered),
+                _ => failures(&dir),
+            };
             let is_expected = change
                 .fails
                 .map_or(reasons.is_empty(), |reason| reasons.contains(&reason));
@@ -142,7 +156,10 @@ impl Layout {
 
 #[test]
 fn good_changes_pass_and_harmful_changes_fail() {
-    Layout::Plain.check_changes();
+    assert_eq!(
+        Layout::Rendered.check_changes(),
+        Layout::Plain.check_changes()
+    );
 }
 
 #[test]

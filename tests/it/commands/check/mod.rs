@@ -48,7 +48,11 @@ fn commit(dir: &Dir) {
 
 /// Runs `cpcap check --base main`, and returns the rules and risks that fail it.
 fn failures(dir: &Dir) -> BTreeSet<String> {
-    let ran = dir.run(&["check", "--base", "main", "--format", "json"]);
+    failures_with(dir, &["--base", "main"])
+}
+
+fn failures_with(dir: &Dir, args: &[&str]) -> BTreeSet<String> {
+    let ran = dir.run(&[&["check", "--format", "json"], args].concat());
     let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
     let failing = report["findings"]
         .as_array()

@@ -35,6 +35,8 @@ const LAYOUTS: [(&str, &[Deployment]); 4] = [
     ("flux", &[Flux("cluster/flux.yaml")]),
 ];
 
+const BRANCH: [&str; 2] = ["--base", "main"];
+
 /// The words in which a report describes a field instead of naming it.
 const EFFECTS: [(&str, &str); 2] = [
     ("hibernation", "hibernat"),
@@ -168,13 +170,11 @@ struct Report {
     has_unrendered_edit: bool,
 }
 
-fn check(dir: &Dir) -> Report {
+fn check(dir: &Dir, input: &[&str]) -> Report {
     let output = Dir::new();
     let file = output.path().join("report.json");
     let json = format!("json={}", file.display());
-    let ran = dir.run(&[
-        "check", "--base", "main", "--expand", "-f", "human", "-f", &json,
-    ]);
+    let ran = dir.run(&[&["check", "--expand", "-f", "human", "-f", &json], input].concat());
     let json = fs::read_to_string(file).unwrap_or_default();
     let report: Value = serde_json::from_str(&json).unwrap_or_default();
     Report {
@@ -215,6 +215,36 @@ fn find_mistake(old: &Fields, new: Option<&Fields>, report: &Report) -> Option<S
     (!changed.iter().any(is_named)).then(|| format!("the report does not name {changed:?}"))
 }
 
+/// Writes the output of each deployment to a file in `directory`. Returns `None` if one fails.
+fn write_rendered(
+    dir: &Dir,
+    deployments: &[Deployment],
+    output: &Dir,
+    directory: &str,
+) -> Option<()> {
+    for (index, deployment) in deployments.iter().enumerate() {
+        output.write(
+            &format!("{directory}/{index}.yaml"),
+            render(dir.path(), deployment)?,
+        );
+    }
+    Some(())
+}
+
+/// Returns what is wrong with the report of `--rendered`, which cannot notice an edit that reaches
+/// no object, and has to say so.
+fn find_rendered_mistake(old: &Fields, new: &Fields, output: &Dir) -> Option<String> {
+    let report = check(output, &["--rendered", "old", "new"]);
+    let mistake = if !report.text.contains("not its sources") {
+        Some("the report does not say that it lacks the sources".to_owned())
+    } else if old == new {
+        (!report.is_green).then(|| "equal objects lose the tick".to_owned())
+    } else {
+        find_mistake(old, Some(new), &report)
+    };
+    mistake.map(|mistake| format!("--rendered: {mistake}\n{}", report.text))
+}
+
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
@@ -238,6 +268,8 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
         }
         commit(&dir);
         let old = render_fields(&dir, deployments).expect(layout);
+        let output = Dir::new();
+        write_rendered(&dir, deployments, &output, "old").expect(layout);
         let mut mutations = Vec::new();
         for (name, text) in &files {
             let lines = text.lines().enumerate();
@@ -250,13 +282,17 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
             let is_harmless =
                 std::mem::replace(&mut lines[index], &mutated).ends_with("# harmless");
             dir.write(name, lines.join("\n") + "\n");
-            let (new, report) = (render_fields(&dir, deployments), check(&dir));
+            let (new, report) = (render_fields(&dir, deployments), check(&dir, &BRANCH));
             let mistake = if is_harmless {
                 assert_eq!(new.as_ref(), Some(&old), "{layout}/{name}: {mutated}");
                 (!report.is_green).then(|| "a harmless edit loses its tick".to_owned())
             } else {
                 find_mistake(&old, new.as_ref(), &report)
             };
+            let mistake = mistake.or_else(|| {
+                write_rendered(&dir, deployments, &output, "new")?;
+                find_rendered_mistake(&old, new.as_ref().filter(|new| !new.is_empty())?, &output)
+            });
             mistakes.extend(mistake.map(|mistake| {
                 format!(
                     "{layout}/{name}:{}: `{mutated}`: {mistake}\n{}",
@@ -272,7 +308,7 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
                 format!("# A comment.\n\n{}", text.replace(" # harmless", "")),
             );
         }
-        let report = check(&dir);
+        let report = check(&dir, &BRANCH);
         mistakes.extend(
             (!report.is_green)
                 .then(|| format!("{layout}: comments lose the tick\n{}", report.text)),

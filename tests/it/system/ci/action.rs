@@ -78,6 +78,37 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     assert!(text(&ran).starts_with("✗ Failed: "), "{}", text(&ran));
 }
 
+#[test]
+fn the_documented_workflow_checks_rendered_output() {
+    let (dir, mut env) = pull_request();
+    let workflow = &example_files(&file("docs/guide/ci.md"))[".github/workflows/rendered.yaml"];
+    let temp = Dir::new();
+    let temp = temp.path().display().to_string();
+    let jobs = &yaml(&workflow.replace("${{ runner.temp }}", &temp))["jobs"];
+    env.push(("RUNNER_TEMP", temp));
+    let script = jobs["render"]["steps"][1]["run"].as_str().unwrap();
+    let script = format!("helmfile() {{ cat landscape/profile.yaml; }}\n{script}");
+    let rendered = run(&dir, &script, &env);
+    assert!(rendered.status.success(), "{}", text(&rendered));
+
+    let action = yaml(&file("action.yml"));
+    let mut with: BTreeMap<String, String> =
+        serde_json::from_value(jobs["cpcap"]["steps"][2]["with"].clone()).unwrap();
+    with.insert("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned());
+    // Neither a repository nor a pull request event is needed.
+    let elsewhere = Dir::new();
+    let (ran, outputs) = act(&elsewhere, &action, &with);
+    assert!(text(&ran).starts_with("✗ Failed: "), "{}", text(&ran));
+    assert!(outputs.ends_with("cpcap.md\nexit-code=1\n"), "{outputs}");
+    for (input, value) in [("rendered-new", ""), ("command", "lint")] {
+        let mut with = with.clone();
+        with.insert(input.to_owned(), value.to_owned());
+        let (ran, outputs) = act(&elsewhere, &action, &with);
+        assert!(text(&ran).starts_with("::error::"), "{}", text(&ran));
+        assert_eq!(outputs, "exit-code=2\n");
+    }
+}
+
 /// Finds a step of the action by name.
 fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
     action["runs"]["steps"]
@@ -123,7 +154,12 @@ fn step_environment(
         .flatten()
         .map(|(name, text)| (name.clone(), value(text.as_str().unwrap())))
         .collect();
-    for (name, file) in [("GITHUB_OUTPUT", "output"), ("GITHUB_PATH", "path")] {
+    let files = [
+        ("GITHUB_OUTPUT", "output"),
+        ("GITHUB_PATH", "path"),
+        ("GITHUB_STEP_SUMMARY", "summary"),
+    ];
+    for (name, file) in files {
         std::fs::write(temp.join(file), "").unwrap();
         env.push((name.to_owned(), temp.join(file).display().to_string()));
     }

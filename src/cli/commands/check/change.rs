@@ -1,0 +1,165 @@
+//! Loads the change to check: a branch, or the output of the user's own renderer.
+
+use std::path::Path;
+
+use super::args::{CheckArgs, CheckFormat};
+use super::exports::ExportComparison;
+use super::output;
+use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
+use crate::base::sort::StableSort as _;
+use crate::cli::destination::Destination;
+use crate::host::{CliResult, Io};
+use crate::ops::changed_files::{ChangeReview, PolicyChange};
+use crate::ops::check::policy::describe_config_changes;
+use crate::sources::exports::ExportRequest;
+use crate::sources::landscapes::Workspace;
+use crate::sources::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
+use crate::sources::reader::InputReader;
+use crate::sources::repository::{FileTree, Repository, find_base};
+use crate::sources::runner::{Loader, RevisionManifests};
+use crate::sources::{baseline, inputs};
+
+pub(super) struct LoadedChange {
+    pub revisions: RevisionManifests,
+    pub review: ChangeReview,
+    /// The name of the old revision.
+    pub base_label: String,
+    /// The name of the new revision, if it was rendered by the user.
+    pub rendered_label: Option<String>,
+    pub base_settings: Option<Configuration>,
+    pub base_exports: Option<BaseExports>,
+}
+
+/// The exports of the base, if the change edits them.
+pub(super) struct BaseExports {
+    pub requests: Vec<ExportRequest>,
+    /// An edited export, or else the configuration file.
+    pub edited_file: String,
+}
+
+impl LoadedChange {
+    /// Loads the paths of `--rendered`.
+    pub(super) fn from_rendered(
+        args: &CheckArgs,
+        destinations: &[Destination<CheckFormat>],
+        loader: &mut Loader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<Self> {
+        let outputs = parse_rendered_paths(&args.rendered, &mut loader.reader, &io.cwd)?;
+        let paths = outputs.iter().flat_map(|paths| [&*paths.old, &*paths.new]);
+        output::reject_overwriting_rendered(destinations, &paths.collect::<Vec<_>>(), &io.cwd)?;
+        let (revisions, review) = load_rendered_outputs(&outputs, &loader.reader, io)?;
+        let label = |side: fn(&RenderedPaths) -> &Path| {
+            let names = outputs.iter().map(side).map(inputs::format_path);
+            names.collect::<Vec<_>>().join(", ")
+        };
+        Ok(Self {
+            revisions,
+            review,
+            base_label: label(|paths| &paths.old),
+            rendered_label: Some(label(|paths| &paths.new)),
+            base_settings: None,
+            base_exports: None,
+        })
+    }
+
+    /// Renders the merge base and the work tree.
+    pub(super) fn from_branch(
+        args: &CheckArgs,
+        destinations: &[Destination<CheckFormat>],
+        loader: &mut Loader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<Self> {
+        let (reader, cwd) = (&loader.reader.clone(), io.cwd.clone());
+        let repository = Repository::discover(&cwd)?;
+        let revision = find_base(&repository, args.base.as_deref(), io)?;
+        let base = revision.commit;
+        let old = FileTree::from_commit(&repository, &base, args.input.max_file_size)?;
+        let new = FileTree::from_work_tree(&repository, args.input.max_file_size)?;
+        loader.ensure_memory_for(&new)?;
+
+        let mut revisions = RevisionManifests {
+            context_paths: reader.configured_context_paths(&cwd),
+            are_complete: true,
+            ..RevisionManifests::default()
+        };
+        let trees = (Some(&old), &new);
+        let mut workspace = Workspace::new(trees, &cwd, reader, &mut revisions.sources, io);
+        let plan = reader.exports();
+        let deleted = ExportComparison::new(&old, &new, plan, &workspace, &cwd).list_deleted();
+        workspace.ignore_paths(deleted);
+        revisions.context = workspace.take_context(&mut revisions.context_paths, &cwd)?;
+        let outputs = destinations.iter().flat_map(|output| &output.file);
+        workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
+        workspace.note_newer_commits(revision.newer_commits);
+        revisions.landscapes = workspace.load_rendered(&[String::new()])?;
+        let mut review = workspace.review_change(&mut revisions.landscapes);
+        // Loading has paired the renamed landscapes, whose exports are compared too.
+        let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);
+        let export_change = exports.compare();
+        if let Some((config, _)) = &workspace.base_config {
+            for landscape in &config.landscapes {
+                let mut loaded = revisions.landscapes.iter();
+                if loaded.any(|loaded| loaded.is_removed && loaded.name() == Some(&landscape.name))
+                {
+                    restore_landscape(&mut loader.reader, landscape, &exports);
+                }
+            }
+        }
+        let base_config = workspace.base_config.take();
+        output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
+
+        let config_name = reader.config().map_or(NAME, |config| config.name());
+        let mut add_policy_change = |file: &str, description: String| {
+            let file = file.to_owned();
+            review
+                .policy_changes
+                .push(PolicyChange { file, description });
+        };
+        if let Some((_, old_text)) = &base_config {
+            let new_text = reader.config().map_or("", |config| config.text());
+            for change in describe_config_changes(old_text, new_text) {
+                add_policy_change(config_name, change);
+            }
+        }
+        if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
+            && new
+                .locate(&path, &cwd)
+                .is_some_and(|path| !old.is_unchanged(&new, &path))
+        {
+            let message = "the baseline of accepted findings changed".to_owned();
+            add_policy_change(&path.to_string_lossy(), message);
+        }
+        let edited = export_change.policy_changes.first();
+        let base_exports = export_change.base_requests.map(|requests| BaseExports {
+            requests,
+            edited_file: edited.map_or(config_name, |change| &change.file).to_owned(),
+        });
+        review.policy_changes.extend(export_change.policy_changes);
+        let base_settings = base_config.filter(|(_, text)| !text.is_empty());
+        Ok(Self {
+            revisions,
+            review,
+            base_label: base.label,
+            rendered_label: None,
+            base_settings: base_settings.map(|(config, _)| config),
+            base_exports,
+        })
+    }
+}
+
+/// Adds the settings and exports that the base has for a removed landscape.
+fn restore_landscape(
+    reader: &mut InputReader<'_>,
+    landscape: &LandscapeConfig,
+    exports: &ExportComparison<'_>,
+) {
+    let Some(mut config) = reader.config().map(|config| config.file.clone()) else {
+        return;
+    };
+    config.landscapes.push(landscape.clone());
+    *reader = reader.with_config(&config);
+    let requests = &mut reader.exports_mut().requests;
+    requests.extend(exports.list_former(&landscape.name));
+    requests.stable_sort_by_key(|request| request.precedence);
+}

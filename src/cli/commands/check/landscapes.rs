@@ -1,0 +1,139 @@
+//! Checks the loaded revisions of each landscape, and collects one report.
+
+use std::io;
+
+use super::args::CheckArgs;
+use crate::base::config::Gates;
+use crate::base::config::file::Configuration;
+use crate::base::model::time::Time;
+use crate::base::source::Sources;
+use crate::host::{CliError, CliResult, Io};
+use crate::ops::assessment::LandscapePolicy;
+use crate::ops::changed_files::Definitions;
+use crate::ops::check::{CheckRequest, check_change};
+use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
+use crate::output::views::check::CheckReport;
+use crate::sources::reader::InputReader;
+use crate::sources::runner::{LoadedInputs, Loader, RevisionManifests};
+use crate::sources::settings;
+use crate::sources::settings::server::{configure_server, selected_release};
+
+/// Checks the loaded landscapes against one set of exports.
+pub(super) struct LandscapeCheck<'a> {
+    pub args: &'a CheckArgs,
+    pub base_label: &'a str,
+    pub base_settings: Option<&'a Configuration>,
+    pub has_json: bool,
+}
+
+pub(super) struct CheckResult {
+    pub report: CheckReport,
+    pub sources: Sources,
+    pub now: Time,
+}
+
+impl LandscapeCheck<'_> {
+    pub(super) fn run(
+        &self,
+        loader: &Loader<'_>,
+        revisions: RevisionManifests,
+        io: &mut Io<'_>,
+    ) -> CliResult<CheckResult> {
+        let (args, reader) = (self.args, &loader.reader);
+        let manifests = revisions.landscapes.iter();
+        let definitions: Vec<_> = manifests
+            .map(|manifests| match manifests.is_removed {
+                true => Definitions::default(),
+                false => manifests.definitions(),
+            })
+            .collect();
+        let mut landscapes = loader.load_revisions(revisions, io)?;
+        if let Some(failure) = landscapes[0].failures.first() {
+            return Err(CliError::input(failure.to_string()));
+        }
+        let now = landscapes[0].settings.now;
+        let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
+        let policy = reader.config().map(|config| &config.file.policy);
+        let deny = settings::failing_severity(&args.settings, reader.config());
+        let all: Vec<_> = (landscapes.iter().zip(&definitions))
+            .map(|(loaded, definitions)| LandscapeDefinitions {
+                name: loaded.landscape().unwrap_or_default(),
+                definitions,
+                sources: &loaded.sources,
+            })
+            .collect();
+        let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        for (loaded, duplicates) in landscapes.iter_mut().zip(duplicates) {
+            // What a rejected copy would do to the original is only a consequence of that error.
+            loaded
+                .primary
+                .retain(|input| !duplicates.is_rejected(input.file));
+            let base_gates = configure_base(args, reader, self.base_settings, loaded);
+            let sources = &loaded.sources;
+            let request = CheckRequest {
+                sources,
+                old: &loaded.old,
+                new: &loaded.primary,
+                context: &loaded.context,
+                base_gates,
+                settings: &loaded.settings,
+                deny,
+            };
+            let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
+            check_change(request, |comparison, lint| {
+                let mut assessment = lint.assess(comparison, sources, policy);
+                assessment.add_duplicates(duplicates);
+                report.add_landscape(&assessment, sources)
+            })?;
+        }
+        let sources = landscapes.swap_remove(0).sources;
+        Ok(CheckResult {
+            report,
+            sources,
+            now,
+        })
+    }
+
+    /// Runs without warnings, and returns a result that fails. The change may repair an export that
+    /// is unusable in the base, so that is no failure.
+    pub(super) fn find_failure(
+        &self,
+        loader: &Loader<'_>,
+        revisions: RevisionManifests,
+        io: &Io<'_>,
+    ) -> Option<CheckResult> {
+        let mut silent = Io {
+            stdin: &mut io::empty(),
+            stdout: &mut io::sink(),
+            stderr: &mut io::sink(),
+            env: io.env,
+            cwd: io.cwd.clone(),
+            now: io.now,
+            stdout_terminal: false,
+            stderr_terminal: false,
+            width: None,
+        };
+        let result = self.run(loader, revisions, &mut silent).ok()?;
+        (result.report.summary.exit_code() != 0).then_some(result)
+    }
+}
+
+/// Returns the feature gates of the base revision, and records its release if that differs.
+fn configure_base(
+    args: &CheckArgs,
+    reader: &InputReader<'_>,
+    base_config: Option<&Configuration>,
+    loaded: &mut LoadedInputs<'_>,
+) -> Gates {
+    let reader = base_config.map_or_else(|| reader.clone(), |config| reader.with_config(config));
+    let (reader, flags) = (
+        reader.for_landscape(loaded.landscape()),
+        &args.settings.gates,
+    );
+    let inputs = [&loaded.old[..], &loaded.context].concat();
+    let base = configure_server(flags, reader.config(), &inputs, &mut loaded.sources.clone());
+    let release = selected_release(flags, reader.config());
+    let deployment = loaded.sources.deployment_mut();
+    deployment.previous_release = (release != deployment.release).then_some(release);
+    base.map_or(loaded.settings.gates, |(gates, _)| gates)
+}

@@ -1,0 +1,197 @@
+//! Pairs the files of two rendered outputs by their objects. Tools number their files, or put a hash
+//! of the checkout's path into the names, so a name only decides between equal candidates.
+
+use std::collections::HashMap;
+use std::path::Path;
+
+use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::base::deployment::OwnedObjectKey;
+use crate::base::model::object::GROUP;
+use crate::base::source::Sources;
+use crate::ops::changed_files::{ChangedFile, FileDecision};
+use crate::sources::inputs;
+
+/// One side of `--rendered`.
+pub(super) struct RenderedOutput {
+    /// The absolute name of the directory or file.
+    root: String,
+    is_directory: bool,
+    files: Vec<OutputFile>,
+}
+
+struct OutputFile {
+    input: InputFile,
+    /// The end of the path, after the root.
+    suffix: String,
+    objects: Vec<OwnedObjectKey>,
+    /// Whether it has a Gardener object, even if that cannot be read.
+    is_relevant: bool,
+}
+
+impl RenderedOutput {
+    pub(super) fn new(path: &Path, inputs: &[InputFile], sources: &Sources) -> Self {
+        let root = inputs::absolute_name(path);
+        let describe = |input: &InputFile| {
+            let source = sources.get(input.file);
+            let parsed = match source.text().contains(GROUP) {
+                true => parse_files(sources, &[*input]),
+                false => Vec::new(),
+            };
+            let landscape = Landscape::new(&parsed);
+            let objects = landscape.all().into_iter();
+            let objects: Vec<_> = objects.map(|item| item.object.owned_key()).collect();
+            let suffix = source.path().strip_prefix(&root).unwrap_or_default();
+            OutputFile {
+                input: *input,
+                suffix: suffix.to_owned(),
+                is_relevant: !objects.is_empty()
+                    || parsed.iter().any(|file| !file.syntax_problems().is_empty()),
+                objects,
+            }
+        };
+        Self {
+            files: inputs.iter().map(describe).collect(),
+            is_directory: path.is_dir(),
+            root,
+        }
+    }
+
+    pub(super) fn has_objects(&self) -> bool {
+        self.files.iter().any(|file| file.is_relevant)
+    }
+}
+
+/// The files of both outputs. A file that did not change has the same ID in both.
+#[derive(Default)]
+pub(super) struct PairedFiles {
+    pub old: Vec<InputFile>,
+    pub new: Vec<InputFile>,
+    pub changed: Vec<ChangedFile>,
+}
+
+/// What two revisions of a file can have in common.
+#[derive(PartialEq, Eq, Hash)]
+enum Trait<'a> {
+    NameAndText(&'a str, &'a str),
+    NameAndObject(&'a str, &'a OwnedObjectKey),
+    Text(&'a str),
+    Object(&'a OwnedObjectKey),
+    Name(&'a str),
+}
+
+type ListTraits = for<'a> fn(&'a OutputFile, &'a str) -> Vec<Trait<'a>>;
+
+/// The criteria for pairing a file with a given text, most reliable first.
+const CRITERIA: [ListTraits; 5] = [
+    |file, text| vec![Trait::NameAndText(&file.suffix, text)],
+    |file, _| {
+        let objects = file.objects.iter();
+        objects
+            .map(|key| Trait::NameAndObject(&file.suffix, key))
+            .collect()
+    },
+    |_, text| vec![Trait::Text(text)],
+    |file, _| file.objects.iter().map(Trait::Object).collect(),
+    |file, _| vec![Trait::Name(&file.suffix)],
+];
+
+/// Returns the position in `new` of the successor of each `old` file.
+fn find_successors(
+    old: &[OutputFile],
+    new: &[OutputFile],
+    sources: &Sources,
+) -> Vec<Option<usize>> {
+    let text = |file: &OutputFile| sources.get(file.input.file).text();
+    let mut successors = vec![None; old.len()];
+    let mut is_taken = vec![false; new.len()];
+    for list_traits in CRITERIA {
+        let mut candidates: HashMap<Trait<'_>, Vec<usize>> = HashMap::new();
+        for (position, file) in new.iter().enumerate().rev() {
+            if !is_taken[position] {
+                for key in list_traits(file, text(file)) {
+                    candidates.entry(key).or_default().push(position);
+                }
+            }
+        }
+        let files = old.iter().zip(&mut successors);
+        for (file, successor) in files.filter(|(_, successor)| successor.is_none()) {
+            *successor = list_traits(file, text(file)).iter().find_map(|key| {
+                let positions = candidates.get_mut(key)?;
+                std::iter::from_fn(|| positions.pop()).find(|position| !is_taken[*position])
+            });
+            if let Some(position) = *successor {
+                is_taken[position] = true;
+            }
+        }
+    }
+    successors
+}
+
+/// Records the changes in `sources`, and gives each old file the path of its successor, because
+/// the revisions of a file are recognized by their common path.
+pub(super) fn pair_files(
+    old: &RenderedOutput,
+    new: &RenderedOutput,
+    sources: &mut Sources,
+) -> PairedFiles {
+    let mut paired = PairedFiles::default();
+    let mut predecessors = vec![None; new.files.len()];
+    let mut removed = Vec::new();
+    let successors = find_successors(&old.files, &new.files, sources);
+    for (file, position) in old.files.iter().zip(successors) {
+        let (source, successor) = (
+            sources.get(file.input.file),
+            position.map(|position| new.files[position].input),
+        );
+        let path = match successor {
+            Some(successor) => sources.get(successor.file).path().to_owned(),
+            None => format!("{}{}", new.root, file.suffix),
+        };
+        match position {
+            Some(position) => predecessors[position] = Some(file),
+            None => removed.push(file),
+        }
+        if let Some(successor) = successor
+            && sources.get(successor.file).text() == source.text()
+            && successor.fault.is_some() == file.input.fault.is_some()
+        {
+            paired.old.push(successor);
+            continue;
+        }
+        let root = new.is_directory.then(|| new.root.clone());
+        let moved = source.clone().at(path).below(root);
+        sources.reuse(file.input.file, moved);
+        sources.record_change(Some(file.input.file), successor.map(|input| input.file));
+        paired.old.push(file.input);
+    }
+    for (file, predecessor) in new.files.iter().zip(predecessors) {
+        if predecessor.is_none() {
+            sources.record_change(None, Some(file.input.file));
+        }
+        if sources.change_of(file.input.file).is_some() {
+            let had_objects = predecessor.is_some_and(|old| old.is_relevant);
+            let change = describe_change(file, had_objects, sources);
+            paired.changed.push(change);
+        }
+        paired.new.push(file.input);
+    }
+    let removed = removed.into_iter();
+    paired
+        .changed
+        .extend(removed.map(|file| describe_change(file, false, sources)));
+    paired
+}
+
+fn describe_change(file: &OutputFile, had_objects: bool, sources: &Sources) -> ChangedFile {
+    let feeds_objects = had_objects || file.is_relevant;
+    let (decision, reason) = match feeds_objects {
+        true => (FileDecision::Checked, "contains Gardener objects"),
+        false => (FileDecision::Unrelated, "has no Gardener object of its own"),
+    };
+    ChangedFile {
+        path: sources.get(file.input.file).name().to_owned(),
+        decision,
+        reason: reason.to_owned(),
+        feeds_objects,
+    }
+}
