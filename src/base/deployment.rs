@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::release::GardenerRelease;
+use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,6 +23,8 @@ pub struct Deployment {
     pub disable_nginx_ingress: bool,
     /// Whether the Gardener feature gate `LiveControlPlaneMigration` is on.
     pub live_migration: bool,
+    /// The other Gardener feature gates for Shoots that are on.
+    pub(crate) other_gates: BTreeSet<&'static str>,
     /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
     pub stored_files: Vec<u32>,
     /// Where the stored objects came from.
@@ -90,19 +92,22 @@ impl ExportSummary {
     }
 }
 
-/// The Gardener feature gates that [`Deployment`] holds. Both are off by default.
+/// The Gardener feature gates that are public fields of [`Deployment`].
 pub const SHOOT_GATES: [&str; 2] = ["DisableNginxIngressInShoot", "LiveControlPlaneMigration"];
 
 impl Deployment {
-    /// Sets one of the [`SHOOT_GATES`]. Other names are ignored.
+    /// Sets a feature gate for Shoots, such as one of the [`SHOOT_GATES`]. Other names are ignored.
     pub fn set_gate(&mut self, name: &str, enabled: bool) {
-        let values = [&mut self.disable_nginx_ingress, &mut self.live_migration];
-        for (_, value) in SHOOT_GATES
-            .into_iter()
-            .zip(values)
-            .filter(|(gate, _)| *gate == name)
-        {
-            *value = enabled;
+        let [nginx_ingress, live_migration] = SHOOT_GATES;
+        if name == nginx_ingress {
+            self.disable_nginx_ingress = enabled;
+        } else if name == live_migration {
+            self.live_migration = enabled;
+        } else if enabled {
+            let gate = SHOOT_FEATURE_GATES.iter().find(|gate| gate.name == name);
+            self.other_gates.extend(gate.map(|gate| gate.name));
+        } else {
+            self.other_gates.remove(name);
         }
     }
 }

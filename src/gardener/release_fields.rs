@@ -79,7 +79,7 @@ pub(crate) fn adjust_problems(
     object: Cursor<'_>,
     problems: &mut Vec<ShapeProblem>,
 ) {
-    if release.has_all_changes() {
+    if release.has_all_field_changes() {
         return;
     }
     for change in CHANGES {

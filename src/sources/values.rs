@@ -11,12 +11,12 @@ use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
+use crate::base::release::GardenerRelease;
 use crate::base::source::LONGEST;
 use crate::check::rules;
 use crate::check::rules::suggestions::{did_you_mean, selectors};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
-use crate::gardener::shoot::validation::NEWEST_KUBERNETES_MINOR;
 use crate::host::{CliError, CliResult};
 use crate::output::views::verbs::RbacSubject;
 
@@ -417,12 +417,12 @@ impl ImageSelector {
 
 /// Parses `1.35` or `v1.35.2` into the minor version.
 pub(crate) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
+    let supported = GardenerRelease::LAST_DESCRIBED.kubernetes_minors();
+    let newest = supported.map_or(0, |minors| *minors.end());
     config::gardener_minor(text)
         .ok()
-        .filter(|minor| *minor <= NEWEST_KUBERNETES_MINOR)
+        .filter(|minor| *minor <= newest)
         .ok_or_else(|| {
-            ValueError::Rejected(format!(
-                "expected a Kubernetes version up to 1.{NEWEST_KUBERNETES_MINOR}"
-            ))
+            ValueError::Rejected(format!("expected a Kubernetes version up to 1.{newest}"))
         })
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 
 use crate::analysis::landscape::templates::is_structured;
-use crate::base::model::object::{self, DocumentContent, GROUP, OTHER_KINDS, ObjectKind};
+use crate::base::model::object::{self, DocumentContent, GROUP, ObjectKind};
 use crate::base::yaml::{ProblemKind, YamlDocument};
 
 /// Clears the syntax errors of unrelated documents and returns their indices.
@@ -67,7 +67,7 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
         return true;
     }
     // Other Gardener kinds use the group too, but may be followed by a manifest without `---`.
-    let is_other = mentions_kind(&text, true, |kind| OTHER_KINDS.contains(&kind));
+    let is_other = mentions_kind(&text, true, object::is_skipped_kind);
     if is_other {
         return mentions_kind(&text, false, is_supported_kind);
     }

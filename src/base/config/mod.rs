@@ -10,7 +10,7 @@ use std::fmt;
 use crate::base::finding::Severity;
 use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
-use crate::base::release::{Behavior, GardenerRelease};
+use crate::base::release::{Behavior, GardenerRelease, SHOOT_FEATURE_GATES};
 
 pub use crate::base::deployment::Deployment;
 pub use crate::base::release;
@@ -267,7 +267,7 @@ pub(crate) fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
     GATES
         .iter()
         .map(|gate| gate.name)
-        .chain(crate::base::deployment::SHOOT_GATES)
+        .chain(SHOOT_FEATURE_GATES.iter().map(|gate| gate.name))
 }
 
 impl Default for Gates {
@@ -276,7 +276,7 @@ impl Default for Gates {
     }
 }
 
-/// The minor version of Gardener 1.x whose behaviour cpcap knows.
+/// The minor version of Gardener 1.x whose behaviour was recorded.
 pub const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
 
 // Names from earlier releases.

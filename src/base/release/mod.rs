@@ -9,12 +9,15 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 pub use table::{Behavior, CHANGES};
+pub(crate) use table::{NEWER_KINDS, SHOOT_FEATURE_GATES};
 
 /// A Gardener 1.x release. Defaults to [`Self::NEWEST`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct GardenerRelease {
     minor: u64,
     patch: u64,
+    /// Set only in [`Self::ASSUMED`].
+    is_assumed: bool,
 }
 
 /// A difference between a release and its predecessor.
@@ -27,6 +30,23 @@ pub struct ReleaseChange {
     pub backports: &'static [GardenerRelease],
     /// What changed.
     pub effect: ReleaseEffect,
+    /// Whether the change rejects something that [`GardenerRelease::NEWEST`] accepts.
+    is_stricter: bool,
+}
+
+/// A feature gate of the API server that affects only Shoots.
+#[derive(Debug)]
+pub(crate) struct ShootFeatureGate {
+    pub name: &'static str,
+    /// The behaviour that turns it on by default, if any.
+    enabled_by: Option<Behavior>,
+}
+
+impl ShootFeatureGate {
+    pub(crate) fn is_on_by_default(&self, release: GardenerRelease) -> bool {
+        self.enabled_by
+            .is_some_and(|behavior| release.has(behavior))
+    }
 }
 
 /// What a [`ReleaseChange`] does. Fields are given by kinds and a path, with `[]` after each list.
@@ -48,13 +68,37 @@ pub enum ReleaseEffect {
 impl GardenerRelease {
     /// The oldest release whose behaviour is known.
     pub const OLDEST: Self = Self::new(134, 0);
-    /// The newest release whose behaviour is known.
-    pub const NEWEST: Self = CHANGES[CHANGES.len() - 1].release;
+    /// The newest release whose behaviour was recorded. [`CHANGES`] also has later releases, as far
+    /// as their documentation and source describe them.
+    pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
+    /// The newest release in the table.
+    pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
+    /// Stands for [`Self::NEWEST`] or any later release, if the user selects none. It accepts what
+    /// one of them accepts.
+    pub(crate) const ASSUMED: Self = Self {
+        is_assumed: true,
+        ..Self::NEWEST
+    };
+    /// The last release that added or removed an API field.
+    const LAST_FIELD_CHANGE: Self = {
+        let mut index = CHANGES.len() - 1;
+        while !matches!(
+            CHANGES[index].effect,
+            ReleaseEffect::AddsField(..) | ReleaseEffect::RemovesField(..)
+        ) {
+            index -= 1;
+        }
+        CHANGES[index].release
+    };
 
     /// Returns release 1.`minor`.`patch`.
     #[must_use]
     pub const fn new(minor: u64, patch: u64) -> Self {
-        Self { minor, patch }
+        Self {
+            minor,
+            patch,
+            is_assumed: false,
+        }
     }
 
     /// The `x` of `1.x`.
@@ -66,25 +110,32 @@ impl GardenerRelease {
     /// Whether the release has a behaviour, possibly through a backport.
     #[must_use]
     pub fn has(self, behavior: Behavior) -> bool {
-        self.has_all_changes() || self.includes(behavior.change())
+        self.includes(behavior.change())
     }
 
-    pub(crate) fn has_all_changes(self) -> bool {
-        self >= Self::NEWEST
+    /// Whether the release has exactly the fields of the schema.
+    pub(crate) fn has_all_field_changes(self) -> bool {
+        self >= Self::LAST_FIELD_CHANGE
     }
 
     pub(crate) fn includes(self, change: &ReleaseChange) -> bool {
         self >= change.release
+            || self.is_assumed && !change.is_stricter
             || change
                 .backports
                 .iter()
                 .any(|backport| self.minor == backport.minor && self >= *backport)
     }
 
-    /// Whether the release may have changes that cpcap does not know.
+    /// Whether the release may have changes that cpcap does not know, because it was not recorded.
     #[must_use]
     pub fn is_newer_than_known(self) -> bool {
         self.minor > Self::NEWEST.minor
+    }
+
+    /// Whether the release is newer than every row of the table.
+    pub(crate) fn is_newer_than_described(self) -> bool {
+        self.minor > Self::LAST_DESCRIBED.minor
     }
 
     /// The Kubernetes minor versions that the release can run. Unknown before [`Self::OLDEST`].
@@ -100,10 +151,10 @@ impl GardenerRelease {
 
     /// Explains how a release outside the known range is treated.
     pub(crate) fn range_notice(self) -> Option<String> {
-        if self.is_newer_than_known() {
+        if self.is_newer_than_described() {
             Some(format!(
                 "Gardener {self} is not supported yet; validating against {}",
-                Self::NEWEST
+                Self::LAST_DESCRIBED
             ))
         } else {
             (self < Self::OLDEST).then(|| {

@@ -1,9 +1,9 @@
-//! The release table. `docs/reference/releases.md` is generated from it.
+//! What depends on the Gardener release. `docs/reference/releases.md` is generated from [`CHANGES`].
 
 use super::ReleaseEffect::{
     self, AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,
 };
-use super::{GardenerRelease, ReleaseChange};
+use super::{GardenerRelease, ReleaseChange, ShootFeatureGate};
 #[allow(clippy::enum_glob_use, reason = "the table lists every variant")]
 use Behavior::*;
 
@@ -35,13 +35,34 @@ pub enum Behavior {
     ImageConfigUpdate,
     OverlappingLifecycles,
     InferredArchitecture,
+    UnmanagedImageVersions,
+    RenewalOperations,
+    NginxIngressOffByDefault,
+    MutableDomainsGate,
+    UnmanagedUpdateStrategy,
+    WholeResourceAmounts,
 }
+
+/// The newest release whose responses were recorded. Later rows come from documentation and source.
+pub(super) const RECORDED_MINOR: u64 = 150;
+
+/// The kinds that `core.gardener.cloud/v1beta1` has gained since that release. They are skipped.
+pub(crate) const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
+
+/// The feature gates that affect only Shoots. Those for profiles are `config::GATES`.
+pub(crate) const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[
+    gate("DisableNginxIngressInShoot", Some(NginxIngressOffByDefault)),
+    gate("LiveControlPlaneMigration", None),
+    gate("MutableShootDomains", None),
+    gate("StrictAuditPolicyValidation", None),
+];
 
 const SHOOT: &[&str] = &["Shoot"];
 const CLOUD_PROFILE: &[&str] = &["CloudProfile"];
 const PROFILES: &[&str] = &["CloudProfile", "NamespacedCloudProfile"];
 
-/// The differences between releases, oldest first. The last row defines the newest known release.
+/// The differences between releases, oldest first. A change of unknown date has the earliest
+/// possible release if it accepts more, and the latest if it rejects more.
 #[rustfmt::skip]
 pub const CHANGES: &[ReleaseChange] = &[
     row(113, Introduces(InPlaceGate,
@@ -137,7 +158,43 @@ pub const CHANGES: &[ReleaseChange] = &[
     row(149, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.preloadedImagesVerificationAllowlist")),
     row(150, AddsField(CLOUD_PROFILE, "spec.controlPlane")),
     row(150, AddsField(SHOOT, "spec.controlPlane.zones")),
+    row(150, AddsField(SHOOT, "spec.extensions[].autoUpdate")),
+    row(150, AddsField(SHOOT, "spec.extensions[].components")),
+    row(150, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage")),
+    row(150, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount")),
+    row(150, AddsField(SHOOT, "spec.provider.workers[].controlPlane.backup.bucketName")),
+    row(150, AddsField(SHOOT, "spec.provider.workers[].controlPlane.loadBalancerServices")),
+    row(150, AddsField(SHOOT, "spec.provider.workersSettings.sysctls")),
+    row(150, AddsField(SHOOT, "status.inPlaceUpdates.workerPoolToHashMap")),
+    row(150, AddsField(SHOOT, "status.lastMaintenance.lastUpdateTime")),
+    row(150, Introduces(UnmanagedImageVersions,
+        "A self-hosted Shoot without a binding may omit or lower the image version of a pool.")),
+    row(150, Introduces(RenewalOperations,
+        "Adds the operations `renew-garden-access-secrets` and `renew-workload-identity-tokens`.")),
+    row(152, SupportsKubernetes(32, 37)),
+    row(152, NotSimulated(
+        "Adds the `StrictAuditPolicyValidation` feature gate.")),
+    stricter(154, Introduces(NginxIngressOffByDefault,
+        "`DisableNginxIngressInShoot` is on by default.")),
+    row(155, Introduces(MutableDomainsGate,
+        "Adds the `MutableShootDomains` feature gate.")),
+    stricter(156, Introduces(UnmanagedUpdateStrategy,
+        "A self-hosted Shoot without a binding allows only the `updateStrategy` `AutoInPlaceUpdate`. Unconfirmed, so a warning.")),
+    stricter(156, Introduces(WholeResourceAmounts,
+        "`minAllowed` and `maxAllowed` must be whole millicores and bytes. Unconfirmed, so a warning.")),
 ];
+
+const fn gate(name: &'static str, enabled_by: Option<Behavior>) -> ShootFeatureGate {
+    ShootFeatureGate { name, enabled_by }
+}
+
+/// A row after [`RECORDED_MINOR`] that rejects more. It applies only if the user selects a release.
+const fn stricter(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
+    ReleaseChange {
+        is_stricter: true,
+        ..row(minor, effect)
+    }
+}
 
 const fn row(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
     backported(minor, &[], effect)
@@ -152,5 +209,6 @@ const fn backported(
         release: GardenerRelease::new(minor, 0),
         backports,
         effect,
+        is_stricter: false,
     }
 }

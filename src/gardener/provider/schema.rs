@@ -320,6 +320,7 @@ static AZURE_VOLUME: Type = Type {
     name: "v1alpha1.Volume",
     fields: &[
         Field { name: "caching", shape: Shape::String, omit: Omit::Unset },
+        Field { name: "diskControllerType", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 

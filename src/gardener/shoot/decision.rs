@@ -8,11 +8,13 @@ use crate::base::config::{Deployment, Gates};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::release::Behavior;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
 use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
+use crate::gardener::shoot::unmanaged::{allow_any_image_version, is_unmanaged};
 use crate::gardener::shoot::validation::{
     ShootEnvironment, ShootRevision, UnknownValues, ValidationOutcome, ValidationRequest,
     validate_in_environment,
@@ -91,6 +93,10 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
             gates: request.gates,
         },
     );
+    let release = request.deployment.release;
+    if is_unmanaged(new.manifest) && release.has(Behavior::UnmanagedImageVersions) {
+        allow_any_image_version(new.shoot, &mut admitted);
+    }
     let mut extension_errors = Vec::new();
     if let Some(images) = extension.images {
         extension_errors = check_image_references(&admitted, images);

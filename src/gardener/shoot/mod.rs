@@ -18,6 +18,7 @@ mod reference;
 mod rejection;
 mod request;
 mod statics;
+mod unmanaged;
 pub mod validation;
 mod webhook;
 

@@ -16,8 +16,10 @@ const INTERPRETED_DOMAINS: [&str; 6] = [
 
 /// The operations that reach no node, or whose effect the node plan shows. Completing a rotation is
 /// not among them, because it invalidates credentials that clients may still use.
-const KNOWN_OPERATIONS: [&str; 14] = [
+const KNOWN_OPERATIONS: [&str; 16] = [
     "reconcile",
+    "renew-garden-access-secrets",
+    "renew-workload-identity-tokens",
     "retry",
     "rotate-ssh-keypair",
     "rotate-observability-credentials",
@@ -31,6 +33,13 @@ const KNOWN_OPERATIONS: [&str; 14] = [
     "rotate-serviceaccount-key-start-without-workers-rollout",
     "rotate-rollout-workers",
     "rollout-workers",
+];
+
+/// The fields that replace no node and restart no kubelet, in sections that are not analyzed otherwise.
+const HARMLESS_FIELDS: [&str; 3] = [
+    "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage",
+    "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount",
+    "spec.provider.workersSettings.sysctls",
 ];
 
 /// Whether the effect of an edit is known. `has_profile` says whether maintenance can be forecast.
@@ -55,7 +64,10 @@ pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
             "spec.hibernation.enabled" => new.as_ref().is_none_or(Value::is_boolean),
             // Turning it off releases the edits that are waiting, which are unknown.
             "spec.maintenance.confineSpecUpdateRollout" => *old != Some(Value::Bool(true)),
-            _ => false,
+            path => HARMLESS_FIELDS.iter().any(|field| {
+                let suffix = path.strip_prefix(field);
+                suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with('.'))
+            }),
         },
     }
 }

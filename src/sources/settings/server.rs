@@ -5,8 +5,7 @@ use super::args::GateArgs;
 use crate::analysis::garden::{GardenGate, read_garden_gates};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::{GATES, Gates, gate_names, known_gate};
-use crate::base::deployment::SHOOT_GATES;
-use crate::base::release::GardenerRelease;
+use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult};
 
@@ -15,7 +14,7 @@ pub(crate) fn selected_release(args: &GateArgs, config: Option<&LoadedConfig>) -
     args.release
         .gardener_version
         .or_else(|| config?.file.gardener_release)
-        .unwrap_or_default()
+        .unwrap_or(GardenerRelease::ASSUMED)
 }
 
 /// Records the release and the Shoot gates in `sources`. Returns the other gates and any warnings.
@@ -53,9 +52,9 @@ pub(crate) fn configure_server(
     let gates =
         Gates::chosen(Some(release.minor()), chosen.iter().copied()).map_err(CliError::Config)?;
     sources.set_release(release);
-    for (name, enabled) in SHOOT_GATES
-        .map(|name| (name, false))
-        .into_iter()
+    for (name, enabled) in SHOOT_FEATURE_GATES
+        .iter()
+        .map(|gate| (gate.name, gate.is_on_by_default(release)))
         .chain(chosen)
     {
         sources.deployment_mut().set_gate(name, enabled);
@@ -73,7 +72,10 @@ fn garden_value(
 ) -> Option<bool> {
     let mut gates = gates.iter().filter(|gate| gate.name == name);
     let first = gates.clone().find(|gate| gate.is_set)?;
-    let default = Gates::for_version(release.minor()).is_on(name);
+    let default = Gates::for_version(release.minor()).is_on(name)
+        || SHOOT_FEATURE_GATES
+            .iter()
+            .any(|gate| gate.name == name && gate.is_on_by_default(release));
     let reason = if first.enabled.is_none() {
         "its value is not a boolean".to_owned()
     } else if GATES

@@ -2,8 +2,8 @@
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::object::{
-    API_VERSION, DocumentContent, ForeignObject, ListFault, OTHER_KINDS, ObjectKind, ObjectMeta,
-    RecognizedObject, UnrecognizedObject, is_map, is_of_group,
+    API_VERSION, DocumentContent, ForeignObject, ListFault, ObjectKind, ObjectMeta,
+    RecognizedObject, UnrecognizedObject, is_map, is_of_group, is_skipped_kind,
 };
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling;
@@ -112,10 +112,7 @@ pub(super) fn classify_node<'t>(
     contents.push(match (*api_version, *kind) {
         (Some(API_VERSION), Some(name)) => match ObjectKind::from_name(name) {
             Some(kind) => DocumentContent::Object(read_recognized(cursor, node, kind, prefix)),
-            None if OTHER_KINDS
-                .iter()
-                .any(|other| name.strip_suffix("List").unwrap_or(name) == *other) =>
-            {
+            None if is_skipped_kind(name.strip_suffix("List").unwrap_or(name)) => {
                 DocumentContent::Foreign(skipped(prefix))
             }
             None => DocumentContent::Unknown(read_unrecognized(cursor, true, prefix)),

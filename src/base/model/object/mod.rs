@@ -8,7 +8,7 @@ use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
 use crate::base::model::object::dispatch::{EnclosingList, classify_node};
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::spelling::near;
-use crate::base::release::GardenerRelease;
+use crate::base::release::{GardenerRelease, NEWER_KINDS};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
@@ -33,6 +33,15 @@ pub const OTHER_KINDS: &[&str] = &[
     "Seed",
     "ShootState",
 ];
+
+/// The kinds in the API group that cpcap skips, in any release.
+pub(crate) fn skipped_kinds() -> impl Iterator<Item = &'static str> {
+    OTHER_KINDS.iter().chain(NEWER_KINDS).copied()
+}
+
+pub(crate) fn is_skipped_kind(name: &str) -> bool {
+    skipped_kinds().any(|kind| kind == name)
+}
 
 /// The kinds that cpcap reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
@@ -216,7 +225,7 @@ impl UnrecognizedObject<'_> {
     /// Whether it could be a supported kind, rather than another known Gardener kind.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
-        !OTHER_KINDS.contains(&self.kind.value)
+        !is_skipped_kind(*self.kind)
     }
 }
 

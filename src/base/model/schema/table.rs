@@ -212,6 +212,7 @@ static V1BETA1_BACKUP: Type = Type {
         Field { name: "providerConfig", shape: Shape::Raw, omit: Omit::Unset },
         Field { name: "region", shape: Shape::String, omit: Omit::Unset },
         Field { name: "credentialsRef", shape: Shape::Object(&V1_OBJECTREFERENCE), omit: Omit::Unset },
+        Field { name: "bucketName", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 
@@ -363,6 +364,8 @@ static V1BETA1_CLUSTERAUTOSCALER: Type = Type {
         Field { name: "emitPerNodeGroupMetrics", shape: Shape::Bool, omit: Omit::Unset },
         Field { name: "maxBinpackingTime", shape: Shape::Duration, omit: Omit::Unset },
         Field { name: "autoscaling", shape: Shape::Object(&V1BETA1_CONTROLPLANEAUTOSCALING), omit: Omit::Unset },
+        Field { name: "maxTotalUnreadyPercentage", shape: Shape::Float64, omit: Omit::Unset },
+        Field { name: "okTotalUnreadyCount", shape: Shape::Int32, omit: Omit::Unset },
     ],
 };
 
@@ -568,6 +571,26 @@ static V1BETA1_EXTENSION: Type = Type {
         Field { name: "type", shape: Shape::String, omit: Omit::Never },
         Field { name: "providerConfig", shape: Shape::Raw, omit: Omit::Unset },
         Field { name: "disabled", shape: Shape::Bool, omit: Omit::Unset },
+        Field { name: "autoUpdate", shape: Shape::Object(&V1BETA1_EXTENSIONAUTOUPDATE), omit: Omit::Unset },
+        Field { name: "components", shape: Shape::List(&Shape::Object(&V1BETA1_EXTENSIONCOMPONENT)), omit: Omit::Empty },
+    ],
+};
+
+static V1BETA1_EXTENSIONAUTOUPDATE: Type = Type {
+    name: "v1beta1.ExtensionAutoUpdate",
+    fields: &[
+        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Unset },
+        Field { name: "updateStrategy", shape: Shape::String, omit: Omit::Unset },
+    ],
+};
+
+static V1BETA1_EXTENSIONCOMPONENT: Type = Type {
+    name: "v1beta1.ExtensionComponent",
+    fields: &[
+        Field { name: "name", shape: Shape::String, omit: Omit::Never },
+        Field { name: "version", shape: Shape::String, omit: Omit::Unset },
+        Field { name: "autoUpdate", shape: Shape::Object(&V1BETA1_EXTENSIONAUTOUPDATE), omit: Omit::Unset },
+        Field { name: "updateStrategy", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 
@@ -642,6 +665,7 @@ static V1BETA1_INPLACEUPDATESSTATUS: Type = Type {
     name: "v1beta1.InPlaceUpdatesStatus",
     fields: &[
         Field { name: "pendingWorkerUpdates", shape: Shape::Object(&V1BETA1_PENDINGWORKERUPDATES), omit: Omit::Unset },
+        Field { name: "workerPoolToHashMap", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
     ],
 };
 
@@ -832,6 +856,7 @@ static V1BETA1_LASTMAINTENANCE: Type = Type {
         Field { name: "triggeredTime", shape: Shape::Time, omit: Omit::Never },
         Field { name: "state", shape: Shape::String, omit: Omit::Never },
         Field { name: "failureReason", shape: Shape::String, omit: Omit::Unset },
+        Field { name: "lastUpdateTime", shape: Shape::Time, omit: Omit::Unset },
     ],
 };
 
@@ -865,6 +890,23 @@ static V1BETA1_LIVEMIGRATION: Type = Type {
     name: "v1beta1.LiveMigration",
     fields: &[
         Field { name: "conditions", shape: Shape::List(&Shape::Object(&V1BETA1_CONDITION)), omit: Omit::Empty },
+    ],
+};
+
+static V1BETA1_LOADBALANCERPROXYPROTOCOL: Type = Type {
+    name: "v1beta1.LoadBalancerProxyProtocol",
+    fields: &[
+        Field { name: "allowed", shape: Shape::Bool, omit: Omit::Never },
+    ],
+};
+
+static V1BETA1_LOADBALANCERSERVICES: Type = Type {
+    name: "v1beta1.LoadBalancerServices",
+    fields: &[
+        Field { name: "annotations", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
+        Field { name: "externalTrafficPolicy", shape: Shape::String, omit: Omit::Unset },
+        Field { name: "proxyProtocol", shape: Shape::Object(&V1BETA1_LOADBALANCERPROXYPROTOCOL), omit: Omit::Unset },
+        Field { name: "class", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 
@@ -1448,6 +1490,7 @@ static V1BETA1_WORKERCONTROLPLANE: Type = Type {
     fields: &[
         Field { name: "backup", shape: Shape::Object(&V1BETA1_BACKUP), omit: Omit::Unset },
         Field { name: "exposure", shape: Shape::Object(&V1BETA1_EXPOSURE), omit: Omit::Unset },
+        Field { name: "loadBalancerServices", shape: Shape::Object(&V1BETA1_LOADBALANCERSERVICES), omit: Omit::Unset },
     ],
 };
 
@@ -1470,5 +1513,6 @@ static V1BETA1_WORKERSSETTINGS: Type = Type {
     name: "v1beta1.WorkersSettings",
     fields: &[
         Field { name: "sshAccess", shape: Shape::Object(&V1BETA1_SSHACCESS), omit: Omit::Unset },
+        Field { name: "sysctls", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
     ],
 };

@@ -72,11 +72,16 @@ fn report_unsupported(
     path: impl Into<FieldPath>,
 ) -> Option<FindingBuilder> {
     let minor = parse_minor(*version)?;
-    let (oldest, newest) = release
-        .kubernetes_minors()
-        .filter(|range| !range.contains(&minor))?
-        .into_inner();
-    let message = if !release.is_newer_than_known() {
+    let supported = release.kubernetes_minors()?;
+    // The assumed release stands for several, so name the one that comes closest.
+    let release = match release {
+        _ if supported.contains(&minor) => return None,
+        GardenerRelease::ASSUMED if minor < *supported.start() => GardenerRelease::NEWEST,
+        GardenerRelease::ASSUMED => GardenerRelease::LAST_DESCRIBED,
+        selected => selected,
+    };
+    let (oldest, newest) = release.kubernetes_minors()?.into_inner();
+    let message = if !release.is_newer_than_described() {
         format!(
             "Gardener {release} cannot run Kubernetes 1.{minor}: that release supports 1.{oldest} \
              to 1.{newest}"

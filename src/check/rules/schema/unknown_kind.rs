@@ -1,6 +1,6 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::finding::Severity;
-use crate::base::model::object::{API_VERSION, OTHER_KINDS, ObjectKind};
+use crate::base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
 use crate::base::model::spelling::near;
 use crate::base::yaml;
 use crate::check::rules::{FindingBuilder, Reporter, messages};
@@ -24,7 +24,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     }
     let kind = *unknown.kind;
     let supported = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
-    let known = || supported().chain(OTHER_KINDS.iter().copied());
+    let known = || supported().chain(skipped_kinds());
     let names = messages::quoted_list(supported());
     // `yaml/unrendered-template` reports this.
     let is_marker = yaml::template(kind).is_some();

@@ -11,10 +11,11 @@ use clap_complete::engine::{
     possible_value_candidates,
 };
 
+use crate::base::config::GATES;
 use crate::base::config::risk::RiskKind;
-use crate::base::config::{GATES, NEWEST_MINOR};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
+use crate::base::release::GardenerRelease;
 use crate::check::rules;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
@@ -226,12 +227,13 @@ fn complete_providers() -> Vec<CompletionCandidate> {
 }
 
 fn complete_gardener_versions() -> Vec<CompletionCandidate> {
+    let newest = GardenerRelease::LAST_DESCRIBED.minor();
     let oldest = GATES
         .iter()
         .map(|gate| gate.exists_from)
         .min()
-        .unwrap_or(NEWEST_MINOR);
-    (oldest..=NEWEST_MINOR)
+        .unwrap_or(newest);
+    (oldest..=newest)
         .rev()
         .map(|minor| build_candidate(format!("1.{minor}"), ""))
         .collect()

@@ -8,6 +8,7 @@ use crate::base::config::file::{NAME, RuleChoice};
 use crate::base::config::{GATES, Gates};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
+use crate::base::release::SHOOT_FEATURE_GATES;
 use crate::base::sanitize;
 use crate::base::source::{Sources, Span};
 use crate::base::yaml::{self, AnnotationStep};
@@ -157,7 +158,7 @@ impl EffectiveSettings<'_> {
             .iter()
             .map(|gate| (gate, Some("--feature-gate"), None));
         let chosen = configured.chain(flags);
-        for name in crate::base::deployment::SHOOT_GATES {
+        for name in SHOOT_FEATURE_GATES.iter().map(|gate| gate.name) {
             if let Some(((_, enabled), flag, span)) =
                 chosen.clone().rfind(|(gate, ..)| gate.0 == name)
             {

@@ -20,6 +20,8 @@ const DEFAULTS: &[(&str, &str)] = &[
     (".imageGCHighThresholdPercent", "50"),
     (".imageGCLowThresholdPercent", "40"),
     (".maxScaleDownParallelism", "10"),
+    (".maxTotalUnreadyPercentage", "45"),
+    (".okTotalUnreadyCount", "3"),
     (".coreDNS.autoscaling.mode", r#""horizontal""#),
     (".sshAccess.enabled", "true"),
     (".autoUpdate.kubernetesVersion", "true"),

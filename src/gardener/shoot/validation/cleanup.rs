@@ -3,7 +3,9 @@
 
 use serde_json::{Value as Json, json};
 
-use super::feature_tables::{ADMISSION_PLUGINS, FEATURE_GATES, KubernetesFeature};
+use super::feature_tables::{
+    ADMISSION_PLUGINS, FEATURE_GATES, KubernetesFeature, NEWEST_KUBERNETES_MINOR,
+};
 use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::normalised;
@@ -119,7 +121,8 @@ fn list_unavailable_gates(gates: Cursor<'_>, minor: u64) -> impl Iterator<Item =
 
 fn is_available(table: &[KubernetesFeature], name: &str, minor: u64) -> bool {
     let position = table.binary_search_by_key(&name, |feature| feature.name);
-    position.is_ok_and(|index| {
+    // A name that the table lacks may be new.
+    position.map_or(minor > NEWEST_KUBERNETES_MINOR, |index| {
         let KubernetesFeature { added, removed, .. } = table[index];
         minor >= added.into() && removed.is_none_or(|removed| minor < removed.into())
     })

@@ -11,7 +11,9 @@ use super::table::ValueBounds::{Above, AtLeast, Between, HalfOpen};
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::version::VersionGuard;
 use super::violation::Remedy;
-use super::violation::ViolationKind::{Conflict, UnavailableInVersion, UnknownFeature};
+use super::violation::ViolationKind::{Conflict, OutOfRange, UnavailableInVersion, UnknownFeature};
+use crate::base::model::quantity::Quantity;
+use crate::base::release::Behavior;
 
 const WORKERLESS: &[CheckRow] = &[
     row(
@@ -144,6 +146,17 @@ const VERTICAL_POD_AUTOSCALER: &[CheckRow] = &[
     row(&["maxAllowed"], Custom(validate_resource_list)),
 ];
 
+const WHOLE_AMOUNTS: &[CheckRow] = &[row(
+    &[
+        "kubeAPIServer.autoscaling.minAllowed",
+        "etcd.main.autoscaling.minAllowed",
+        "etcd.events.autoscaling.minAllowed",
+        "clusterAutoscaler.autoscaling.minAllowed",
+        "verticalPodAutoscaler.maxAllowed",
+    ],
+    Custom(warn_about_fractions),
+)];
+
 pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
     let (kubernetes, version) = (context.new.kubernetes, context.new.version);
     if !kubernetes.read().has_others(&["version"]) {
@@ -152,6 +165,9 @@ pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
     validate_autoscaling(context.new.api_server, "20m", "200M");
     validate_autoscaling(kubernetes.get("etcd.main"), "0", "300M");
     validate_autoscaling(kubernetes.get("etcd.events"), "0", "60M");
+    if context.has_behavior(Behavior::WholeResourceAmounts) {
+        check_rows(kubernetes, WHOLE_AMOUNTS);
+    }
     let manager = kubernetes.get("kubeControllerManager");
     validate_feature_gates(manager, version);
     if context.new.is_workerless() {
@@ -205,6 +221,24 @@ fn validate_resource_list(resources: ShootField<'_>) {
             .unsupported("is not a supported resource")
             .at_key(amount)
             .help("supported resources: cpu, memory");
+    }
+}
+
+fn warn_about_fractions(resources: ShootField<'_>) {
+    for (name, unit, nano_units) in [
+        ("cpu", "millicores", 1_000_000),
+        ("memory", "bytes", 1_000_000_000),
+    ] {
+        let field = resources.get(name);
+        let amount = field.read().quantity().value;
+        let amount = amount.as_ref().and_then(Quantity::nano_units);
+        if amount.is_some_and(|amount| amount % nano_units != 0) {
+            let predicate = format!(
+                "should be a whole number of {unit}; Gardener {} is expected to require that",
+                Behavior::WholeResourceAmounts.since()
+            );
+            field.warn(OutOfRange, predicate);
+        }
     }
 }
 
@@ -277,11 +311,13 @@ fn validate_vpa_feature_gates(gates: ShootField<'_>) {
         .entries()
         .filter(|(name, _)| !VPA_FEATURE_GATES.contains(name))
     {
-        gate.invalid(
-            UnknownFeature,
-            "is not a known vertical pod autoscaler feature gate",
-        )
-        .at_key(gate)
-        .help(format!("known gates: {}", VPA_FEATURE_GATES.join(", ")));
+        let predicate = "is not a known vertical pod autoscaler feature gate";
+        let violation = match gate.collector.is_newer_release {
+            true => gate.warn(UnknownFeature, predicate),
+            false => gate.invalid(UnknownFeature, predicate),
+        };
+        violation
+            .at_key(gate)
+            .help(format!("known gates: {}", VPA_FEATURE_GATES.join(", ")));
     }
 }

@@ -9,6 +9,7 @@ use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::base::release::Behavior;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 
@@ -136,6 +137,13 @@ impl<'a> ShootSections<'a> {
         self.workers.items().find(|pool| pool.has("controlPlane"))
     }
 
+    /// Whether the Shoot is self-hosted on infrastructure that Gardener does not manage.
+    pub(crate) fn is_unmanaged(&self) -> bool {
+        self.control_plane_pool().is_some()
+            && !self.spec.has("secretBindingName")
+            && !self.spec.has("credentialsBindingName")
+    }
+
     pub(crate) fn has_ip_family(&self, family: &str) -> bool {
         let families = self.networking.get("ipFamilies");
         families.texts().any(|listed| listed == family) || family == "IPv4" && families.is_empty()
@@ -259,6 +267,10 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
                 CidrField::new(context.seed_default("networking.services")).cidr;
         }
         context
+    }
+
+    pub(crate) fn has_behavior(&self, behavior: Behavior) -> bool {
+        self.request.deployment.release.has(behavior)
     }
 
     pub(crate) fn run(&self, checks: &[ShootCheck]) {

@@ -5,11 +5,13 @@ use std::collections::HashMap;
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
 use super::formats::DNS_SUBDOMAIN;
+use super::operations::starts_ca_rotation;
 use super::references::{
     CREDENTIALS_KINDS, ReferenceKind, SECRET, reference_kind, validate_reference,
 };
 use super::violation::ViolationKind::{Conflict, Immutable};
 use crate::base::finding::ErrorType::Invalid;
+use crate::base::release::Behavior;
 
 const UNMANAGED: Option<&str> = Some("unmanaged");
 
@@ -184,7 +186,7 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
     if let Some(domain) = old.find("domain")
         && context.seed_default("dns.domain").differs(domain)
     {
-        dns.get("domain").immutable(domain);
+        validate_domain_change(context, domain);
     }
     let Some(previous) = old_primary(context).filter(|_| context.is_scheduled()) else {
         return;
@@ -199,4 +201,36 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
             .forbidden(Immutable, "must keep the primary provider and its type")
             .related(previous.field, "previous primary provider");
     }
+}
+
+fn validate_domain_change(context: &ValidationContext<'_, '_>, previous: ShootField<'_>) {
+    let (new, gates) = (&context.new, &context.request.deployment.other_gates);
+    let domain = new.spec.get("dns.domain");
+    if !gates.contains("MutableShootDomains")
+        || !context.has_behavior(Behavior::MutableDomainsGate)
+        || domain.is_empty()
+    {
+        domain.immutable(previous);
+        return;
+    }
+    // A stored Shoot has defaults that its manifest may omit.
+    let [providers, old_providers] = [new, context.old.as_ref().unwrap_or(new)].map(|shoot| {
+        default_providers(shoot, None, true)
+            .into_iter()
+            .map(|provider| (provider.provider_type, provider.credentials))
+    });
+    let violation = if new.control_plane_pool().is_some() {
+        domain.flag(Immutable, "cannot change in a self-hosted Shoot")
+    } else if new.spec.get("addons.nginxIngress.enabled").is_true() {
+        domain.flag(Immutable, "cannot change while `nginxIngress` is enabled")
+    } else if !providers.eq(old_providers) {
+        domain.flag(Immutable, "cannot change together with `dns.providers`")
+    } else if !starts_ca_rotation(new.annotations) {
+        domain
+            .flag(Immutable, "can change only together with a CA rotation")
+            .help("add the annotation `gardener.cloud/operation: rotate-ca-start`")
+    } else {
+        return;
+    };
+    violation.related(previous, "previous value");
 }

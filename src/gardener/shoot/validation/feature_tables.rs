@@ -1,8 +1,70 @@
 //! The Kubernetes feature gates, admission plugins and APIs that Gardener 1.150 knows.
 //! Each table is sorted by name for binary search.
 
-/// The newest Kubernetes minor version that these tables describe.
+/// The newest Kubernetes minor version that these tables describe completely.
 pub const NEWEST_KUBERNETES_MINOR: u64 = 36;
+
+/// The changes in a later Kubernetes version, according to its own reference. They may be
+/// incomplete, and Gardener's tables may differ.
+pub(super) struct UnconfirmedChanges {
+    pub minor: u64,
+    pub added_gates: &'static [&'static str],
+    pub removed_plugins: &'static [&'static str],
+}
+
+pub(super) static UNCONFIRMED_CHANGES: &[UnconfirmedChanges] = &[UnconfirmedChanges {
+    minor: 37,
+    added_gates: &[
+        "APIServerWebhookAuthenticationToken",
+        "AtomicFIFO",
+        "AtomicWriteVolumeUserFields",
+        "ClientsAllowCARotation",
+        "ClientsAllowCBOR",
+        "ClientsAllowTLSCacheGC",
+        "ClientsPreferCBOR",
+        "CompositePodGroup",
+        "ConsistentListFromCacheSkipTimeoutFallback",
+        "DRADerivedAttributes",
+        "DRADeviceCompatibilityGroups",
+        "DRAFractionalCapacityRange",
+        "DRAOptionalNodeOperations",
+        "DRAPartitionableDevicesType",
+        "DefaultPodSysctls",
+        "EmptyDirVolumeMode",
+        "EtcdRangeStream",
+        "EvictionRequestAPI",
+        "ExcludeAdmissionWebhookVirtualResources",
+        "GRPCContainerProbeTLS",
+        "H2CContainerProbe",
+        "HPAGeneration",
+        "HPAOptimizedSelectorStore",
+        "HugepageAwareEviction",
+        "InOrderInformersBatchProcess",
+        "InPlacePodVerticalScalingMemoryBackedVolumes",
+        "InPlacePodVerticalScalingSchedulerPreemption",
+        "InterPodAffinityHostnameFastPath",
+        "KubeProxyIPVS",
+        "KubeProxyNFTablesLocalhostNodePorts",
+        "KubeletAllocatedPodsEndpoint",
+        "LoggingAlphaOptions",
+        "LoggingBetaOptions",
+        "NFTablesNetlink",
+        "NodeControllerLeaseCircuitBreaker",
+        "NodeLifecycleConditions",
+        "PodGroupPreemptionPolicy",
+        "PodLevelResourcesFixDefaulting",
+        "PodLevelResourcesFixKubeletQOSClass",
+        "SchedulerPreQueueingHints",
+        "StaleControllerConsistencyHPA",
+        "StatefulSetRecreateStrategy",
+        "StatefulSetSemanticRevisionComparison",
+        "UnlockWhileProcessingFIFO",
+        "VolumeBindMountOptions",
+        "WatchListCompression",
+        "WebhookRoundTripLoadBalancing",
+    ],
+    removed_plugins: &["JobValidation", "PodGroupWorkloadExists"],
+}];
 
 /// Cannot be disabled. For an API, this applies to Shoots with workers.
 pub(super) const REQUIRED: u8 = 1;

@@ -1,14 +1,16 @@
 //! Feature gates, admission plugins and `runtimeConfig`.
 
 use super::feature_tables::{
-    ADMISSION_PLUGINS, APIS, CONFIGURABLE, FEATURE_GATES, KUBECONFIG, KubernetesFeature, REQUIRED,
-    REQUIRED_WORKERLESS,
+    ADMISSION_PLUGINS, APIS, CONFIGURABLE, FEATURE_GATES, KUBECONFIG, KubernetesFeature,
+    NEWEST_KUBERNETES_MINOR, REQUIRED, REQUIRED_WORKERLESS, UNCONFIRMED_CHANGES,
 };
 use super::field::{ShootField, ViolationHandle};
 use super::version::VersionGuard;
 use super::violation::Remedy;
 use super::violation::ValidationPhase;
-use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
+use super::violation::ViolationKind::{
+    Disallowed, Malformed, UnavailableInVersion, UnknownFeature,
+};
 use crate::base::config::NEWEST_MINOR;
 use crate::base::model::spelling::near;
 use crate::base::yaml;
@@ -41,8 +43,13 @@ fn find_available_feature<'a>(
         } else {
             &[]
         };
+        let is_incomplete = version.at_least(NEWEST_KUBERNETES_MINOR + 1);
         let help = match near(name, candidates.iter().map(|feature| feature.name)) {
             Some(suggestion) => format!("did you mean `{suggestion}`?"),
+            None if is_incomplete => format!(
+                "cpcap's lists are incomplete after Kubernetes 1.{NEWEST_KUBERNETES_MINOR}, so the \
+                 API server may accept it"
+            ),
             None => format!("Gardener 1.{NEWEST_MINOR} does not know it; a newer release may"),
         };
         let report = || {
@@ -50,7 +57,7 @@ fn find_available_feature<'a>(
                 .invalid(UnknownFeature, format!("is not a known {noun}"))
                 .help(help)
         };
-        return match field.collector.is_newer_release {
+        return match is_incomplete || field.collector.is_newer_release {
             true => (
                 None,
                 field.collector.report_in(ValidationPhase::Warning, report),
@@ -75,6 +82,10 @@ fn find_available_feature<'a>(
 /// Validates the `featureGates` of a component.
 pub(super) fn validate_feature_gates(component: ShootField<'_>, version: VersionGuard) {
     let check = |name: &str, gate: ShootField<'_>| {
+        let mut later = UNCONFIRMED_CHANGES.iter();
+        if later.any(|later| version.at_least(later.minor) && later.added_gates.contains(&name)) {
+            return;
+        }
         let (feature, violation) =
             find_available_feature(FEATURE_GATES, "feature gate", name, gate, version);
         violation.at_key(gate);
@@ -120,6 +131,7 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
         // Removing only the name would leave an invalid entry.
         violation.remedy(None);
         let Some(feature) = feature else { continue };
+        report_unconfirmed_removal(name, version);
         if feature.flags & REQUIRED != 0 && plugin.get("disabled").is_true() {
             plugin.forbidden(
                 Disallowed,
@@ -143,6 +155,20 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
                 .help("use `apiVersion: pod-security.admission.config.k8s.io/v1`");
         }
     }
+}
+
+fn report_unconfirmed_removal(plugin: ShootField<'_>, version: VersionGuard) {
+    let mut later = UNCONFIRMED_CHANGES.iter();
+    let Some(later) = later.find(|later| later.removed_plugins.contains(&plugin.text())) else {
+        return;
+    };
+    let violation = if version.at_least(later.minor) {
+        let predicate = format!("does not exist in Kubernetes 1.{} and later", later.minor);
+        plugin.warn(UnavailableInVersion, predicate)
+    } else {
+        version.restrict_from(later.minor, plugin, "is not available")
+    };
+    violation.help("remove the entry");
 }
 
 /// Only types are checked. The server ignores unknown fields here.

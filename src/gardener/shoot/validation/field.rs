@@ -136,6 +136,15 @@ impl<'a> ViolationCollector<'a> {
         result
     }
 
+    /// Runs checks that were never recorded, so that the types of their errors are unknown.
+    pub(crate) fn report_untyped(&self, check: impl FnOnce()) {
+        let start = self.count();
+        self.isolate(check);
+        for violation in &mut self.violations.borrow_mut()[start..] {
+            violation.error_type = None;
+        }
+    }
+
     /// Counts an error that is recorded elsewhere as an error of the current phase.
     pub(crate) fn mark_failed(&self) {
         self.phase_failed.set(true);
@@ -425,6 +434,12 @@ impl<'a> ShootField<'a> {
     /// Records a warning, or a rejection that has no field error.
     pub(crate) fn flag(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
         self.report(kind, None, &predicate)
+    }
+
+    /// Records a warning in any phase.
+    pub(crate) fn warn(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+        self.collector
+            .report_in(ValidationPhase::Warning, || self.flag(kind, predicate))
     }
 
     pub(crate) fn invalid(

@@ -14,7 +14,7 @@ use super::table::FieldRequirement::{
 };
 use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
-use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, OutOfRange};
+use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, Missing, OutOfRange};
 use crate::base::finding::ErrorType::{Invalid, TooLong};
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::release::Behavior;
@@ -46,10 +46,25 @@ const GENERAL: &[CheckRow] = &[
         Unique,
     )
     .even_if_unset(),
+    row(&["extensions[]"], Custom(validate_extension_updates)),
     row(
         &["monitoring.alerting.emailReceivers[]"],
         Format(EMAIL_ADDRESS),
     ),
+];
+
+const EXTENSION_UPDATES: &[CheckRow] = &[
+    row(
+        &[
+            "autoUpdate.updateStrategy",
+            "components[].autoUpdate.updateStrategy",
+            "components[].updateStrategy",
+        ],
+        OneOf(&["patch", "minor", "major"]),
+    ),
+    row(&["components[].name"], Filled(DNS_LABEL)).even_if_unset(),
+    row(&["components[].name"], Unique),
+    row(&["components[]"], Custom(validate_extension_component)),
 ];
 
 const MAINTENANCE: &[CheckRow] = &[
@@ -197,6 +212,23 @@ fn validate_resources(resources: ShootField<'_>) {
     }
 }
 
+fn validate_extension_updates(extension: ShootField<'_>) {
+    extension
+        .collector
+        .report_untyped(|| check_rows(extension, EXTENSION_UPDATES));
+}
+
+fn validate_extension_component(component: ShootField<'_>) {
+    let version = component.get("version");
+    if version.is_set() && version.is_empty() {
+        version.required("must not be empty");
+    } else if !component.read().has_others(&["name"]) {
+        let predicate = "should set `version`, `autoUpdate` or `updateStrategy`; the API server is \
+                         expected to require that";
+        component.warn(Missing, predicate);
+    }
+}
+
 fn validate_control_plane(control_plane: ShootField<'_>) {
     check_rows(control_plane, &[row(&["zones[]"], Unique)]);
     let tolerance = control_plane.get("highAvailability.failureTolerance.type");
@@ -320,11 +352,7 @@ fn validate_addons(context: &ValidationContext<'_, '_>) {
             !old.spec.get("addons.nginxIngress.enabled").is_true()
         });
     if context.request.deployment.disable_nginx_ingress
-        && context
-            .request
-            .deployment
-            .release
-            .has(Behavior::NginxIngressGate)
+        && context.has_behavior(Behavior::NginxIngressGate)
         && nginx.is_true()
         && is_new
     {

@@ -10,8 +10,9 @@ use super::violation::ViolationKind::{Conflict, Operation};
 use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported, Required};
 use crate::base::model::shoot::Worker;
 use crate::base::model::spelling::near;
+use crate::base::release::Behavior;
 use OperationAction::{
-    Complete, DeferredStart, Exclusive, Rollout, RotationRollout, Simple, Start,
+    Complete, DeferredStart, Exclusive, Renewal, Rollout, RotationRollout, Simple, Start,
 };
 
 pub(super) const OPERATION: &str = "gardener.cloud/operation";
@@ -30,6 +31,7 @@ enum OperationAction {
     /// Cannot be combined with any other operation.
     Exclusive,
     Simple,
+    Renewal,
     Start,
     /// Starts a rotation without rolling the worker nodes.
     DeferredStart,
@@ -46,6 +48,8 @@ const OPERATIONS: &[(&str, OperationAction, &[&str])] = &[
     ("reconcile", Simple, &[]),
     ("rotate-ssh-keypair", Simple, &[]),
     ("rotate-observability-credentials", Simple, &[]),
+    ("renew-garden-access-secrets", Renewal, &[]),
+    ("renew-workload-identity-tokens", Renewal, &[]),
     ("rotate-credentials-start", Start, ALL),
     (
         "rotate-credentials-start-without-workers-rollout",
@@ -165,6 +169,13 @@ impl<'a> RequestedOperation<'a> {
     }
 }
 
+/// Whether the Shoot asks for an immediate rotation of its certificate authorities.
+pub(super) fn starts_ca_rotation(annotations: ShootField<'_>) -> bool {
+    RequestedOperation::parse_all(annotations, OPERATION)
+        .iter()
+        .any(|operation| operation.is_start() && operation.credentials.contains(&CA))
+}
+
 fn remove_repeated(operations: &mut Vec<RequestedOperation<'_>>) {
     let mut seen = HashSet::new();
     operations.retain(|operation| seen.insert(operation.text));
@@ -260,12 +271,11 @@ fn validate_names(
     context: &ValidationContext<'_, '_>,
     operations: &[RequestedOperation<'_>],
 ) -> bool {
-    let spec = context.new.spec;
-    let is_unmanaged = context.new.control_plane_pool().is_some()
-        && !spec.has("secretBindingName")
-        && !spec.has("credentialsBindingName");
+    let is_unmanaged = context.new.is_unmanaged();
     for operation in operations {
-        if operation.action.is_none() {
+        let is_too_new =
+            operation.action == Some(Renewal) && !context.has_behavior(Behavior::RenewalOperations);
+        if operation.action.is_none() || is_too_new {
             let violation = operation
                 .reject("is not a known operation")
                 .error_type(NotSupported);

@@ -11,6 +11,7 @@ use super::table::{CheckRow, check_rows, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, OutOfRange};
 use crate::base::model::cursor::IntOrString;
 use crate::base::model::shoot::Worker;
+use crate::base::release::Behavior;
 
 const BACKUP: &[CheckRow] = &[
     row(&["provider", "credentialsRef.namespace"], NotEmpty),
@@ -39,6 +40,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     if !matches!(namespace.text(), "" | "garden") {
         namespace.invalid(Conflict, "must be `garden` for a self-hosted Shoot");
     }
+    context.run(&[warn_about_update_strategies]);
     let mut zones = HashSet::new();
     for (index, (pool, defaulted)) in shoot
         .pools()
@@ -75,6 +77,22 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
                     "can run only in the zones of the control plane pool",
                 )
                 .help("set `systemComponents.allow: false` on this pool");
+        }
+    }
+}
+
+fn warn_about_update_strategies(context: &ValidationContext<'_, '_>) {
+    if !context.has_behavior(Behavior::UnmanagedUpdateStrategy) || !context.new.is_unmanaged() {
+        return;
+    }
+    for strategy in context.new.pool_fields("updateStrategy") {
+        if strategy.is_set() && strategy.text() != "AutoInPlaceUpdate" {
+            let predicate = format!(
+                "should be `AutoInPlaceUpdate` in a self-hosted Shoot without a binding; Gardener \
+                 {} is expected to require that",
+                Behavior::UnmanagedUpdateStrategy.since()
+            );
+            strategy.warn(Conflict, predicate);
         }
     }
 }

@@ -511,4 +511,85 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ),
         ],
     ),
+    (
+        "v1beta1.WorkersSettings",
+        &[(
+            "sysctls",
+            "Kernel parameters for all pools. A pool's own `sysctls` replaces them as a whole.",
+        )],
+    ),
+    (
+        "v1beta1.ClusterAutoscaler",
+        &[
+            (
+                "maxTotalUnreadyPercentage",
+                "The percentage of unready nodes above which the autoscaler stops. Default: 45.",
+            ),
+            (
+                "okTotalUnreadyCount",
+                "The number of unready nodes that is always tolerated. Default: 3.",
+            ),
+        ],
+    ),
+    (
+        "v1beta1.Extension",
+        &[
+            (
+                "autoUpdate",
+                "Whether and how far maintenance updates the extension's components.",
+            ),
+            (
+                "components",
+                "Settings for single components of the extension's ExtensionProfile.",
+            ),
+        ],
+    ),
+    (
+        "v1beta1.ExtensionAutoUpdate",
+        &[
+            ("enabled", "Updates components during maintenance."),
+            (
+                "updateStrategy",
+                "The largest step that an automatic update may take.",
+            ),
+        ],
+    ),
+    (
+        "v1beta1.ExtensionComponent",
+        &[
+            ("name", "A component of the ExtensionProfile."),
+            (
+                "version",
+                "A version, version prefix or range that the ExtensionProfile offers.",
+            ),
+            ("autoUpdate", "Overrides the extension's `autoUpdate`."),
+            (
+                "updateStrategy",
+                "The largest step that an update may take.",
+            ),
+        ],
+    ),
+    (
+        "v1beta1.WorkerControlPlane",
+        &[(
+            "loadBalancerServices",
+            "Settings for the load balancers of a self-hosted Shoot's control plane.",
+        )],
+    ),
+    (
+        "v1beta1.LoadBalancerServices",
+        &[
+            ("annotations", "Annotations for the Services."),
+            (
+                "externalTrafficPolicy",
+                "How external traffic is routed. Default: `Cluster`.",
+            ),
+            ("proxyProtocol", "Whether the PROXY protocol is allowed."),
+            ("class", "The `loadBalancerClass` of the Services."),
+        ],
+    ),
+    (
+        "v1beta1.Backup",
+        &[("bucketName", "The name of the backup bucket.")],
+    ),
 ];

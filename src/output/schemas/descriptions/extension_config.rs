@@ -69,6 +69,11 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "The encapsulation that Cilium uses between nodes.",
             ),
             ("devices", "The network devices that Cilium attaches to."),
+            (
+                "kubeAPIServerGlobalNetworkSet",
+                "Maintains a GlobalNetworkSet with the addresses of the API server.",
+            ),
+            ("loadBalancer", "Settings of Cilium's load balancer."),
         ],
     ),
     (
@@ -91,6 +96,13 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "The external networks of the firewall. At least one is required.",
             ),
         ],
+    ),
+    (
+        "v1alpha1.Volume",
+        &[(
+            "diskControllerType",
+            "The disk controller of the virtual machine.",
+        )],
     ),
 ];
 
@@ -134,6 +146,7 @@ pub(super) static VALUES: &[FieldValues] = &[
         "caching",
         &["None", "ReadOnly", "ReadWrite"],
     ),
+    ("v1alpha1.Volume", "diskControllerType", &["SCSI", "NVMe"]),
     ("v1alpha1.Volume", "interface", &["NVME", "SCSI"]),
     (
         "v1alpha1.NetworkConfig",

@@ -64,6 +64,7 @@ pub(crate) fn described_fields() -> impl Iterator<Item = (&'static str, &'static
 }
 
 const ARCHITECTURES: &[&str] = &["amd64", "arm64"];
+const UPDATE_STRATEGIES: &[&str] = &["patch", "minor", "major"];
 const CLASSIFICATIONS: &[&str] = &["preview", "supported", "deprecated", "expired"];
 
 static VALUES: &[FieldValues] = &[
@@ -88,13 +89,19 @@ static VALUES: &[FieldValues] = &[
         "classification",
         CLASSIFICATIONS,
     ),
+    (
+        "v1beta1.ExtensionAutoUpdate",
+        "updateStrategy",
+        UPDATE_STRATEGIES,
+    ),
+    (
+        "v1beta1.ExtensionComponent",
+        "updateStrategy",
+        UPDATE_STRATEGIES,
+    ),
     ("v1beta1.LifecycleStage", "classification", CLASSIFICATIONS),
     ("v1beta1.Machine", "architecture", ARCHITECTURES),
-    (
-        "v1beta1.MachineImage",
-        "updateStrategy",
-        &["patch", "minor", "major"],
-    ),
+    ("v1beta1.MachineImage", "updateStrategy", UPDATE_STRATEGIES),
     (
         "v1beta1.MachineImageVersion",
         "architectures",

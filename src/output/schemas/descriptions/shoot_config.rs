@@ -71,6 +71,10 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "useCustomRouteController",
                 "Manages pod routes for networking without an overlay.",
             ),
+            (
+                "internalLoadBalancer",
+                "Creates load balancers without a floating IP by default.",
+            ),
         ],
     ),
     (
@@ -88,6 +92,19 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             (
                 "zones",
                 "The subnets of each zone. Every zone of a worker pool must be listed.",
+            ),
+            ("subnetId", "The ID of an existing subnet for the nodes."),
+            (
+                "securityGroupId",
+                "The ID of an existing security group for the nodes. Requires `id`.",
+            ),
+            (
+                "shareNetworkId",
+                "The ID of an existing Manila share network. Requires `id`.",
+            ),
+            (
+                "nodesSecurityGroupID",
+                "The ID of an existing security group for the nodes. Requires `vpc.id`.",
             ),
         ],
     ),
@@ -110,6 +127,18 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("worker", "Deprecated: use `workers`."),
             ("workers", "The CIDR of the node subnet."),
             ("zones", "One subnet for each zone, instead of `workers`."),
+            (
+                "subnet",
+                "An existing subnet for the nodes, instead of `workers` or `zones`.",
+            ),
+            (
+                "subnetWorkers",
+                "An existing subnet for the nodes, instead of `workers`.",
+            ),
+            (
+                "subnetServices",
+                "An existing subnet for Services. Required for IPv6 with `subnetWorkers`.",
+            ),
         ],
     ),
     (
@@ -169,6 +198,10 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "elasticIPAllocationID",
                 "An existing Elastic IP for the NAT gateway.",
             ),
+            (
+                "workersVSwitchID",
+                "The ID of an existing vSwitch, instead of `workers`.",
+            ),
         ],
     ),
     (
@@ -181,5 +214,22 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("flowSampling", "The fraction of flows to log, from 0 to 1."),
             ("metadata", "The metadata to include in the logs."),
         ],
+    ),
+    (
+        "v1alpha1.SubnetReference",
+        &[
+            ("name", "The name of the existing subnet."),
+            (
+                "podSecondaryRangeName",
+                "The secondary range for pods. Required for IPv6 in `subnetWorkers`.",
+            ),
+        ],
+    ),
+    (
+        "v1alpha1.IPv6Config",
+        &[(
+            "nodeSubnetId",
+            "The ID of an existing IPv6 subnet for the nodes, instead of `nodeCIDR`.",
+        )],
     ),
 ];

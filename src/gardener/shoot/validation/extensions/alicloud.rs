@@ -3,6 +3,7 @@
 use super::Extension;
 use super::decoding::Reaction::{Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
 use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
@@ -11,7 +12,9 @@ use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
 use crate::gardener::shoot::validation::table::FieldRequirement::{Format, NotEmpty};
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Network};
+use crate::gardener::shoot::validation::violation::ViolationKind::{
+    Conflict, Immutable, Missing, Network,
+};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "alicloud",
@@ -66,7 +69,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     run_infrastructure_stage(&[validate_vpc_update, validate_zone_update]);
     run_stage(&[shared::validate_pool_updates]);
     run_stage(&[validate_range_update]);
-    run_infrastructure_stage(&[validate_vpc, validate_zones]);
+    run_infrastructure_stage(&[validate_vpc, validate_zones, validate_existing_vswitches]);
     run_stage(&[
         shared::require_pool_zones,
         validate_volumes,
@@ -81,6 +84,14 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
 
 fn validate_vpc(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let vpc = configs.networks.get("vpc");
+    if let Some(vswitch) = find_vswitch(configs.networks) {
+        require_with(vswitch, vpc, &["id"]);
+        let paths = ["cidr", "gardenerManagedNATGateway", "useCustomRouteTable"];
+        return forbid_with(vswitch, vpc, &paths);
+    }
+    if let Some(group) = configs.networks.find("nodesSecurityGroupID") {
+        require_with(group, vpc, &["id"]);
+    }
     let range = CidrField::new(vpc.get("cidr"));
     if vpc.has("id") == range.field.is_set() {
         vpc.invalid(Conflict, "must set exactly one of `id` and `cidr`");
@@ -115,6 +126,28 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
                 subnet.require_within(outer);
             }
         }
+    }
+}
+
+/// The first existing vSwitch that a zone names.
+fn find_vswitch(networks: ShootField<'_>) -> Option<ShootField<'_>> {
+    let mut zones = networks.get("zones").items();
+    zones.find_map(|zone| zone.find_present("workersVSwitchID"))
+}
+
+fn validate_existing_vswitches(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    if find_vswitch(configs.networks).is_none() {
+        return;
+    }
+    for zone in configs.networks.get("zones").items() {
+        let vswitch = zone.get("workersVSwitchID");
+        zone.collector.isolate(|| {
+            if vswitch.is_empty() {
+                vswitch.flag(Missing, "must be set in all zones or in none");
+            } else {
+                forbid_with(vswitch, zone, &["worker", "workers", "natGateway"]);
+            }
+        });
     }
 }
 
@@ -155,6 +188,11 @@ fn validate_vpc_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
     let Some(old) = configs.old_infrastructure else {
         return;
     };
+    existing_network::require_unchanged(
+        configs.networks,
+        old.get("networks"),
+        &["nodesSecurityGroupID"],
+    );
     let (vpc, old_vpc) = (configs.networks.get("vpc"), old.get("networks.vpc"));
     for name in ["id", "cidr", "gardenerManagedNATGateway"] {
         if vpc.get(name).differs(old_vpc.get(name)) {
@@ -179,6 +217,13 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
         return;
     }
     for (zone, previous) in zones.items().zip(old_zones.items()) {
+        // Whether the ID itself may change depends on the cloud account.
+        if reject_switch(
+            zone.get("workersVSwitchID"),
+            previous.get("workersVSwitchID"),
+        ) {
+            continue;
+        }
         // The range may move from the legacy `worker` to `workers`.
         let is_moved = previous.get("workers").is_empty()
             && !previous.get("worker").is_empty()

@@ -7,6 +7,7 @@ mod azure;
 mod calico;
 mod cilium;
 mod decoding;
+mod existing_network;
 mod gcp;
 mod ironcore;
 mod metal;

@@ -1,4 +1,5 @@
-//! The Azure webhook. A network has either one subnet (`workers`) or one per zone (`zones`).
+//! The Azure webhook. A network has one subnet (`workers`), one per zone (`zones`), or an existing
+//! one (`subnet`).
 
 mod resource_id;
 mod worker;
@@ -8,6 +9,7 @@ use std::collections::{HashMap, HashSet};
 use super::Extension;
 use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
 use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
@@ -15,7 +17,7 @@ use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
 use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
 use crate::gardener::shoot::validation::table::FieldRequirement::{
-    Filled, Format, NotEmpty, Number, OneOf,
+    EmptyOr, Filled, Format, NotEmpty, Number, OneOf,
 };
 use crate::gardener::shoot::validation::table::ValueBounds::Between;
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
@@ -47,6 +49,12 @@ const VNET_NAME: StringFormat = StringFormat(
     "2 to 64 letters, digits and inner `_`, `.` or `-`",
     |text| (2..=64).contains(&text.len()) && is_name(text, "_.-") && !text.ends_with(['.', '-']),
 );
+const SUBNET_NAME: StringFormat = StringFormat(
+    "up to 80 letters, digits and inner `_`, `.` or `-`",
+    |text| text.len() <= 80 && is_name(text, "_.-") && !text.ends_with(['.', '-']),
+);
+const DISABLE_OUTBOUND_ACCESS: &str =
+    "azure.provider.extensions.gardener.cloud/disable-default-outbound-access";
 const RESOURCE_NAME: StringFormat = StringFormat(
     "3 to 120 letters, digits, `_` and `-`, starting with a letter or digit",
     |text| (3..=120).contains(&text.len()) && is_name(text, "_-"),
@@ -75,6 +83,11 @@ const EXISTING_VNET: &[CheckRow] = &[
     row(&["name"], NotEmpty),
     row(&["name"], Format(VNET_NAME)),
     row(&["resourceGroup"], Filled(GROUP_NAME)),
+];
+const EXISTING_SUBNET: &[CheckRow] = &[
+    row(&["vnet.name"], EmptyOr(VNET_NAME)),
+    row(&["vnet.resourceGroup"], EmptyOr(GROUP_NAME)),
+    row(&["subnet.name"], Filled(SUBNET_NAME)).even_if_unset(),
 ];
 const IP_ADDRESSES: &[CheckRow] = &[
     row(&["ipAddresses[].name"], Filled(IP_NAME)).even_if_unset(),
@@ -204,6 +217,9 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
 }
 
 fn validate_layout(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    if let Some(subnet) = configs.networks.find("subnet") {
+        return validate_existing_subnet(context, configs.networks, subnet);
+    }
     let workers = configs.networks.get("workers");
     match (workers.is_set(), !configs.networks.get("zones").is_empty()) {
         (true, false) => run_checks(context, configs, &[validate_single_subnet, validate_vnet]),
@@ -214,6 +230,33 @@ fn validate_layout(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
         (false, false) => {
             workers.forbidden(Missing, "or `networks.zones` is required");
         }
+    }
+}
+
+fn validate_existing_subnet(
+    context: &ValidationContext<'_, '_>,
+    networks: ShootField<'_>,
+    subnet: ShootField<'_>,
+) {
+    require_with(subnet, networks, &["vnet.name", "vnet.resourceGroup"]);
+    forbid_with(
+        subnet,
+        networks,
+        &[
+            "workers",
+            "zones",
+            "natGateway",
+            "serviceEndpoints",
+            "vnet.cidr",
+            "vnet.ddosProtectionPlanID",
+        ],
+    );
+    context
+        .collector
+        .report_untyped(|| check_rows(networks, EXISTING_SUBNET));
+    if context.new.is_annotation_true(DISABLE_OUTBOUND_ACCESS) {
+        let annotation = context.new.annotations.key(DISABLE_OUTBOUND_ACCESS);
+        annotation.flag(Conflict, "must not be set together with `networks.subnet`");
     }
 }
 
@@ -413,6 +456,12 @@ fn validate_subnet_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfi
     ) else {
         return;
     };
+    if reject_switch(new.get("subnet"), old.get("subnet")) {
+        return;
+    }
+    if new.has("subnet") {
+        return existing_network::require_unchanged(new, old, &["subnet.name"]);
+    }
     let (zones, old_zones) = (new.get("zones"), old.get("zones"));
     let (count, old_count) = (zones.items().len(), old_zones.items().len());
     if new.has("workers") && old.has("workers") || count + old_count == 0 {

@@ -80,6 +80,10 @@ fn is_storage_uri(text: &str) -> bool {
 
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
     check_rows(config, WORKER_CONFIG);
+    let controller = row(&["volume.diskControllerType"], OneOf(&["SCSI", "NVMe"]));
+    config
+        .collector
+        .report_untyped(|| check_rows(config, &[controller]));
     let volumes = index_by_name(pool.get("dataVolumes"));
     for entry in config.get("dataVolumes").items() {
         let Some(image) = entry.find("imageRef") else {

@@ -5,6 +5,7 @@ mod worker;
 use super::Extension;
 use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::{Invalid, Required};
 use crate::base::model::quantity::Quantity;
@@ -99,8 +100,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     let Some(configs) = &shared::decode_with_overlay(context, extension) else {
         return true;
     };
-    run_checks(context, configs, &[validate_ranges]);
-    check_section(configs.networks, NETWORKS);
+    run_checks(context, configs, &[validate_networks]);
     check_section(configs.control_plane, CONTROL_PLANE);
     shared::validate_worker_configs(context, configs, worker::validate_worker_config);
     run_checks(
@@ -112,10 +112,9 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
             shared::require_node_range,
             shared::validate_ipv6_overlay,
             shared::require_pool_zones,
-            shared::validate_worker_range,
             shared::validate_pool_updates,
             validate_volumes,
-            validate_vpc,
+            validate_managed_subnet,
             validate_zone,
             validate_update,
         ],
@@ -131,6 +130,71 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
                 .get("type")
                 .invalid(Disallowed, "must not be `SCRATCH` for a root volume");
         }
+    }
+}
+
+fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let networks = configs.networks;
+    if let Some(subnet) = networks.find("subnetWorkers") {
+        return validate_existing_subnet(context, networks, subnet);
+    }
+    run_checks(context, configs, &[validate_ranges]);
+    check_section(networks, NETWORKS);
+    if let Some(services) = networks.find("subnetServices") {
+        services.flag(Conflict, "requires `subnetWorkers`");
+    }
+}
+
+fn validate_managed_subnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    if !configs.networks.has("subnetWorkers") {
+        run_checks(
+            context,
+            configs,
+            &[shared::validate_worker_range, validate_vpc],
+        );
+    }
+}
+
+fn validate_existing_subnet(
+    context: &ValidationContext<'_, '_>,
+    networks: ShootField<'_>,
+    subnet: ShootField<'_>,
+) {
+    require_with(subnet, networks, &["vpc.name", "subnetWorkers.name"]);
+    forbid_with(
+        subnet,
+        networks,
+        &[
+            "worker",
+            "workers",
+            "internal",
+            "cloudNAT",
+            "flowLogs",
+            "mtu",
+            "vpc.cloudRouter",
+        ],
+    );
+    let (services, pod_range) = (
+        networks.get("subnetServices"),
+        subnet.get("podSecondaryRangeName"),
+    );
+    if !context.new.has_ip_family("IPv6") {
+        for field in [services, pod_range]
+            .into_iter()
+            .filter(|field| !field.is_empty())
+        {
+            field.flag(Conflict, "requires IPv6 in `networking.ipFamilies`");
+        }
+        return;
+    }
+    for field in [services.get("name"), pod_range]
+        .into_iter()
+        .filter(ShootField::is_empty)
+    {
+        field.flag(Missing, "is required for IPv6 in an existing subnet");
+    }
+    if let Some(range) = services.find("podSecondaryRangeName") {
+        range.flag(Disallowed, "can be set only in `subnetWorkers`");
     }
 }
 
@@ -255,6 +319,13 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     ) else {
         return;
     };
+    if reject_switch(new.get("subnetWorkers"), old.get("subnetWorkers")) {
+        return;
+    }
+    if new.has("subnetWorkers") {
+        let paths = ["subnetWorkers", "subnetServices", "vpc"];
+        return existing_network::require_unchanged(new, old, &paths);
+    }
     new.require_unchanged(old, &["mtu"]);
     if old.has("vpc") && new.has("vpc") {
         new.require_unchanged(old, &["vpc.name", "vpc.cloudRouter"]);

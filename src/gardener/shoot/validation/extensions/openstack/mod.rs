@@ -5,6 +5,7 @@ mod worker;
 use super::Extension;
 use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::existing_network::{forbid_with, require_with};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::{Invalid, Required};
 use crate::base::yaml::NodeValue;
@@ -56,6 +57,14 @@ const INFRASTRUCTURE: &[CheckRow] = &[
     row(&["networks.ipv6"], Custom(validate_ipv6_ranges)),
 ];
 
+/// The fields below `networks` that name an existing resource.
+const EXISTING_IDS: &[&str] = &[
+    "subnetId",
+    "securityGroupId",
+    "shareNetworkId",
+    "ipv6.nodeSubnetId",
+];
+
 const CONTROL_PLANE: &[CheckRow] = &[
     row(&["loadBalancerProvider"], NotEmpty),
     row(&["loadBalancerClasses[].name"], Unique).even_if_unset(),
@@ -95,6 +104,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
             shared::require_pool_zones,
             shared::validate_worker_range,
             validate_networks,
+            validate_existing_resources,
             validate_worker_configs,
             validate_update,
         ],
@@ -134,16 +144,28 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
             .reported_as(infrastructure.get("router"));
     }
     let manila = configs.control_plane.get("storage.csiManila.enabled");
-    if manila.is_true() && !networks.get("shareNetwork.enabled").is_true() {
-        manila.invalid(
-            Conflict,
-            "requires `infrastructureConfig.networks.shareNetwork.enabled`",
-        );
+    if manila.is_true()
+        && !networks.get("shareNetwork.enabled").is_true()
+        && !networks.has("shareNetworkId")
+    {
+        manila
+            .invalid(
+                Conflict,
+                "requires `infrastructureConfig.networks.shareNetwork.enabled`",
+            )
+            .related(networks, "has no share network");
     }
     let ipv6 = networks.get("ipv6");
-    if context.new.is_dual_stack() && !ipv6.has("subnetPoolID") && ipv6.get("nodeCIDR").is_empty() {
+    if context.new.is_dual_stack()
+        && !ipv6.has("subnetPoolID")
+        && !ipv6.has("nodeSubnetId")
+        && ipv6.get("nodeCIDR").is_empty()
+    {
         ipv6.required("must set `subnetPoolID` or `nodeCIDR` in a dual-stack Shoot")
             .reported_as(infrastructure);
+    }
+    if networks.has("subnetId") {
+        return;
     }
     let (workers, pool) = (worker_range(networks).field, networks.get("subnetPool"));
     if workers.is_empty() && !pool.is_set() {
@@ -156,9 +178,41 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
     }
 }
 
+fn validate_existing_resources(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let networks = configs.networks;
+    context.collector.report_untyped(|| {
+        check_rows(networks, &[row(EXISTING_IDS, Format(UUID))]);
+        if let Some(old) = configs.old_infrastructure {
+            // `ipv6` is compared as a whole.
+            let paths = ["subnetId", "securityGroupId", "shareNetworkId"];
+            networks.require_unchanged_once_set(old.get("networks"), &paths);
+        }
+    });
+    let find = |path| context.collector.isolate(|| networks.find_present(path));
+    if let Some(first) = EXISTING_IDS.iter().copied().find_map(find) {
+        require_with(first, networks, &["id"]);
+    }
+    if let Some(subnet) = find("subnetId") {
+        require_with(subnet, networks, &["router"]);
+        forbid_with(subnet, networks, &["worker", "workers", "subnetPool"]);
+    }
+    if let Some(share_network) = find("shareNetworkId") {
+        forbid_with(share_network, networks, &["shareNetwork.enabled"]);
+    }
+    if let Some(subnet) = find("ipv6.nodeSubnetId") {
+        require_with(
+            subnet,
+            networks,
+            &["subnetId", "ipv6.podCIDR", "ipv6.serviceCIDR"],
+        );
+        forbid_with(subnet, networks, &["ipv6.nodeCIDR", "ipv6.subnetPoolID"]);
+    }
+}
+
 fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
     let fields = ["nodeCIDR", "podCIDR", "serviceCIDR"].map(|name| ipv6.get(name));
-    if fields.iter().all(ShootField::is_empty) {
+    let is_existing = ipv6.has("nodeSubnetId");
+    if fields.iter().all(ShootField::is_empty) && !is_existing {
         if !ipv6.has("subnetPoolID") {
             ipv6.required("must set `subnetPoolID`, or the node, pod and service ranges");
         }
@@ -167,9 +221,11 @@ fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
     let mut ranges = DisjointRanges::default();
     for range in fields.map(CidrField::new) {
         if range.field.is_empty() {
-            range
-                .field
-                .required("is required when any other IPv6 range is set");
+            if !is_existing {
+                range
+                    .field
+                    .required("is required when any other IPv6 range is set");
+            }
             continue;
         }
         range.require_valid();
