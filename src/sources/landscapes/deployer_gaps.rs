@@ -2,15 +2,16 @@
 
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::content::parse_documents;
-use crate::sources::landscapes::deployers::{Deployer, DeployerKind};
+use crate::sources::landscapes::deployers::{Definition, list_parameters};
 use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
 use crate::sources::landscapes::inventory::{SourceInventory, has_file_in, values_files};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::proposal::format_source;
 use crate::sources::repository::{FileTree, is_within, split_path};
 
 impl ManifestLoader<'_> {
-    /// `skips_flux` is set if a landscape that was not loaded may have followed Flux.
-    pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
+    /// `followed` has the deployers that a landscape which was not loaded may follow.
+    pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, followed: &[&str]) {
         let revisions = self.revisions();
         let inventories: Vec<_> = revisions
             .iter()
@@ -28,14 +29,14 @@ impl ManifestLoader<'_> {
                 let is_in_scope = is_read
                     || search.mode != LoadMode::Selected
                     || deployer.targets.iter().any(has_inputs)
-                        && !(skips_flux && deployer.kind.is_flux());
+                        && !followed.contains(&deployer.kind.deployer().name());
                 if !is_in_scope || !is_within(&deployer.file, search.directory) {
                     continue;
                 }
                 if !revision.is_head && !deployer.targets.is_empty() {
                     self.find_missing_target(deployer, &inventories[0], search);
                 }
-                if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
+                if !(is_read && deployer.kind.is_rendered() && !deployer.targets.is_empty()) {
                     self.add_deployer_gaps(deployer, (revision, inventory), other, search);
                 } else if search.mode != LoadMode::Selected {
                     self.find_unread_values(deployer, inventory, search);
@@ -47,7 +48,7 @@ impl ManifestLoader<'_> {
     /// Reports the changed files that may define a ConfigMap or Secret which was not found.
     fn find_unread_values(
         &mut self,
-        deployer: &Deployer,
+        deployer: &Definition,
         inventory: &SourceInventory,
         search: GapSearch<'_>,
     ) {
@@ -59,10 +60,11 @@ impl ManifestLoader<'_> {
                     && self.has_changed_data(file)
                 {
                     let problem = format!(
-                        "may have values for {}, but Flux does not deploy it",
-                        deployer.describe()
+                        "may have values for {}, but {} does not deploy it",
+                        deployer.describe(),
+                        deployer.kind.deployer().name()
                     );
-                    let help = "include it in a Flux Kustomization of that cluster";
+                    let help = "add it to the manifests that are deployed to that cluster";
                     self.add_gap(file, &problem, help, search.selects(file));
                 }
             }
@@ -72,7 +74,7 @@ impl ManifestLoader<'_> {
     /// A misspelled path or a syntax error would otherwise look like a removal of the objects.
     fn find_missing_target(
         &mut self,
-        previous: &Deployer,
+        previous: &Definition,
         head: &SourceInventory,
         search: GapSearch<'_>,
     ) {
@@ -98,11 +100,11 @@ impl ManifestLoader<'_> {
     /// A file that a landscape passes to Helm can also set the parameters of an ApplicationSet.
     fn find_changed_parameters(
         &mut self,
-        deployer: &Deployer,
+        deployer: &Definition,
         files: &[&str],
         search: GapSearch<'_>,
     ) {
-        let (Some(base), parameters) = (self.base, deployer.list_parameters()) else {
+        let (Some(base), parameters) = (self.base, list_parameters(deployer)) else {
             return;
         };
         for file in files.iter().filter(|_| !parameters.is_empty()) {
@@ -133,7 +135,7 @@ impl ManifestLoader<'_> {
 
     fn add_deployer_gaps(
         &mut self,
-        deployer: &Deployer,
+        deployer: &Definition,
         (Revision { tree, is_head }, inventory): (Revision<'_>, &SourceInventory),
         other: Option<(&FileTree, &SourceInventory)>,
         search: GapSearch<'_>,
@@ -141,7 +143,7 @@ impl ManifestLoader<'_> {
         let subject = deployer.describe();
         let help = self
             .suggest_listing(inventory, &deployer.file)
-            .filter(|_| is_head && deployer.kind.is_flux() && !deployer.targets.is_empty())
+            .filter(|_| is_head && deployer.kind.is_rendered() && !deployer.targets.is_empty())
             .unwrap_or_else(|| format_help(deployer, tree, inventory, search));
         let is_chart = deployer
             .targets
@@ -150,13 +152,13 @@ impl ManifestLoader<'_> {
         let modifies = !deployer.overrides.is_null() || deployer.targets.is_empty();
         let is_changed = other.is_some_and(|(other_tree, other)| {
             // A definition may move to another file.
-            let counterparts: Vec<&Deployer> = other
+            let counterparts: Vec<&Definition> = other
                 .deployers_named(deployer.kind, &deployer.name)
                 .filter(|counterpart| {
                     counterpart.file == deployer.file || !other_tree.contains(&deployer.file)
                 })
                 .collect();
-            let only_points = !modifies && !is_chart && deployer.settings["postBuild"].is_null();
+            let only_points = !modifies && !is_chart && !deployer.has_variables;
             let is_removed = |target: &String| !other_tree.has_files_in(target);
             match counterparts.is_empty() && only_points {
                 true => !is_head && !deployer.targets.iter().all(is_removed),
@@ -197,7 +199,7 @@ impl ManifestLoader<'_> {
 }
 
 fn format_help(
-    deployer: &Deployer,
+    deployer: &Definition,
     tree: &FileTree,
     inventory: &SourceInventory,
     search: GapSearch<'_>,
@@ -208,22 +210,24 @@ fn format_help(
             .to_owned();
     };
     let path = search.config_path(tree, target);
-    match deployer.kind {
-        kind if kind.is_flux() && search.mode == LoadMode::Plain => {
+    let directory = split_path(&deployer.file).0;
+    let entry = if is_within(target, directory) {
+        &deployer.file
+    } else {
+        directory
+    };
+    let source = deployer
+        .kind
+        .deployer()
+        .to_source(search.config_path(tree, entry));
+    match source {
+        _ if deployer.kind.is_rendered() && search.mode == LoadMode::Plain => {
             "use --render or `cpcap check`".to_owned()
         }
-        DeployerKind::FluxKustomization | DeployerKind::FluxHelmRelease => {
-            let directory = split_path(&deployer.file).0;
-            let entry = if is_within(target, directory) {
-                &deployer.file
-            } else {
-                directory
-            };
-            format!(
-                "add `- flux: {}` to the sources of a landscape, in place of any source for `{path}`",
-                search.config_path(tree, entry)
-            )
-        }
+        Some(source) => format!(
+            "add `- {}` to the sources of a landscape, in place of any source for `{path}`",
+            format_source(&source)
+        ),
         _ if inventory.chart_directories.contains(target) && deployer.overrides.is_null() => {
             format!(
                 "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape"

@@ -5,59 +5,78 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
-use crate::sources::landscapes::deployers::DeployerKind;
+use crate::sources::landscapes::deployers::Deployer;
 use crate::sources::landscapes::error::SourceError;
-use crate::sources::landscapes::flux::{FluxWalk, LoadedSources};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::kustomize::Kustomization;
+use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision};
+use crate::sources::landscapes::walk::DeployerWalk;
 use crate::sources::repository::{FileTree, is_within, split_path};
 
-/// Returns where Flux starts: by directory, either that directory or some of its files.
-pub(super) fn find_flux_roots(
+/// Marks a destination among the roots. No path starts with it.
+const DESTINATION: char = '/';
+
+/// Where a deployer starts.
+pub(super) struct DeployerRoot {
+    pub deployer: &'static dyn Deployer,
+    /// A directory, or some of its files.
+    pub entries: Vec<String>,
+}
+
+/// Returns the definitions that no other deploys, or that deploy themselves, by directory.
+pub(super) fn find_roots(
     tree: &FileTree,
     inventory: &SourceInventory,
-) -> BTreeMap<String, Vec<String>> {
-    let mut deployers: Vec<_> = inventory.deployers.iter().collect();
-    deployers.retain(|deployer| {
-        deployer.kind.is_flux()
-            && !deployer.targets.is_empty()
-            && !inventory.fragments.contains(&deployer.file)
+) -> BTreeMap<String, DeployerRoot> {
+    let mut definitions: Vec<_> = inventory.deployers.iter().collect();
+    definitions.retain(|definition| {
+        definition.kind.is_rendered()
+            && !definition.targets.is_empty()
+            && !inventory.fragments.contains(&definition.file)
     });
-    let (mut roots, mut deployed) = (BTreeMap::<String, Vec<String>>::new(), HashSet::new());
-    for deployer in deployers
-        .iter()
-        .filter(|deployer| deployer.kind == DeployerKind::FluxKustomization)
-    {
-        for target in &deployer.targets {
+    let (mut roots, mut deployed) = (BTreeMap::new(), HashSet::new());
+    let whole = |directory: &str, deployer| {
+        let entries = vec![directory.to_owned()];
+        (directory.to_owned(), DeployerRoot { deployer, entries })
+    };
+    for definition in &definitions {
+        let targets = definition.targets.iter();
+        for target in targets.filter(|target| !inventory.chart_directories.contains(*target)) {
             let inputs = inventory.list_inputs(tree, target);
-            if inputs.contains(&deployer.file.as_str()) {
-                roots.insert(target.clone(), vec![target.clone()]);
+            if inputs.contains(&definition.file.as_str()) {
+                roots.extend([whole(target, definition.kind.deployer())]);
             }
             deployed.extend(inputs);
         }
     }
-    let mut files: BTreeSet<&String> = deployers.iter().map(|deployer| &deployer.file).collect();
-    files.retain(|file| !deployed.contains(file.as_str()));
+    let mut files: BTreeMap<&String, &'static dyn Deployer> = definitions
+        .iter()
+        .map(|definition| (&definition.file, definition.kind.deployer()))
+        .collect();
+    files.retain(|file, _| !deployed.contains(file.as_str()));
     let mut included = HashSet::new();
     for root in inventory
         .root_kustomizations()
         .filter(|root| !deployed.contains(root.file.as_str()))
     {
-        if root.inputs.iter().any(|path| files.contains(path)) {
-            roots.insert(
-                root.directory().to_owned(),
-                vec![root.directory().to_owned()],
-            );
+        if let Some(deployer) = root.inputs.iter().find_map(|path| files.get(path)) {
+            roots.extend([whole(root.directory(), *deployer)]);
             included.extend(&root.inputs);
         }
     }
-    for file in files.into_iter().filter(|file| !included.contains(file)) {
+    for (file, deployer) in files
+        .into_iter()
+        .filter(|(file, _)| !included.contains(file))
+    {
         let directory = split_path(file).0;
+        let entries = Vec::new();
+        let root = roots
+            .entry(directory.to_owned())
+            .or_insert(DeployerRoot { deployer, entries });
         // A file that the kustomization beside it does not list is not deployed.
-        let entries = roots.entry(directory.to_owned()).or_default();
-        if entries.first().is_none_or(|entry| entry != directory) {
-            entries.push(file.clone());
+        if root.entries.first().is_none_or(|entry| entry != directory) {
+            root.entries.push(file.clone());
         }
     }
     roots
@@ -76,26 +95,35 @@ pub(super) fn landscape_name(text: &str) -> String {
 }
 
 impl ManifestLoader<'_> {
-    /// Follows Flux, builds each kustomization that no other includes, and reads the other files.
+    /// Follows the deployers, builds each kustomization that no other includes, and reads the other files.
     ///
-    /// The result is one landscape, unless several Flux roots define the same object.
+    /// The result is one landscape, unless several roots define the same object, or the
+    /// deployers name several destinations.
     pub(crate) fn discover(
         &mut self,
         directories: &[String],
     ) -> Result<Vec<LandscapeManifests>, SourceError> {
         let revisions = self.revisions();
         let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
-        let mut flux_paths = [BTreeSet::new(), BTreeSet::new()];
+        let mut deployer_paths = [BTreeSet::new(), BTreeSet::new()];
         for (side, &revision) in revisions.iter().enumerate() {
-            for (root, entries) in find_flux_roots(revision.tree, &self.inventory(revision, "")) {
+            for (root, DeployerRoot { deployer, entries }) in
+                find_roots(revision.tree, &self.inventory(revision, ""))
+            {
                 if directories
                     .iter()
                     .any(|directory| is_within(&root, directory))
                 {
                     self.cache.landscape = landscape_name(split_path(&root).1);
-                    let loaded = FluxWalk::load(self, revision, &entries, None);
-                    flux_paths[side].extend(loaded.flux_paths.iter().cloned());
-                    roots.entry(root).or_default()[side] = loaded;
+                    let walked = DeployerWalk::load(self, revision, deployer, &entries, None);
+                    for (landscape, loaded) in walked.0 {
+                        deployer_paths[side].extend(loaded.deployer_paths.iter().cloned());
+                        let key = landscape.map_or_else(
+                            || root.clone(),
+                            |name| format!("{DESTINATION}{}", landscape_name(&name)),
+                        );
+                        roots.entry(key).or_default()[side].extend(&loaded);
+                    }
                 }
             }
         }
@@ -103,10 +131,10 @@ impl ManifestLoader<'_> {
         self.pair_renamed_roots(&mut roots);
         let mut shared = [LoadedSources::default(), LoadedSources::default()];
         for (side, &revision) in revisions.iter().enumerate() {
-            let mut skipped: HashSet<String> = flux_paths[side].iter().cloned().collect();
-            // What Flux stops reading is removed. What it starts reading may have been applied by
-            // other means, unless Flux had those objects from other files.
-            let dropped = flux_paths[1 - side].difference(&flux_paths[side]);
+            let mut skipped: HashSet<String> = deployer_paths[side].iter().cloned().collect();
+            // What a deployer stops reading is removed. What it starts reading may have been applied by
+            // other means, unless it had those objects from other files.
+            let dropped = deployer_paths[1 - side].difference(&deployer_paths[side]);
             let is_replaced = || {
                 let deployed: Vec<InputFile> = roots
                     .values()
@@ -173,9 +201,9 @@ impl ManifestLoader<'_> {
     /// Compares a root that only the base has with the new root that shares the most objects with it.
     fn pair_renamed_roots(&self, roots: &mut BTreeMap<String, [LoadedSources; 2]>) {
         let only_in = |side: usize| -> Vec<(String, BTreeSet<ObjectIdentity>)> {
-            let roots = roots
-                .iter()
-                .filter(|(_, sides)| self.base.is_some() && sides[1 - side].flux_paths.is_empty());
+            let roots = roots.iter().filter(|(_, sides)| {
+                self.base.is_some() && sides[1 - side].deployer_paths.is_empty()
+            });
             roots
                 .map(|(root, sides)| (root.clone(), self.identities(&sides[side].manifests)))
                 .collect()
@@ -194,7 +222,7 @@ impl ManifestLoader<'_> {
         }
     }
 
-    /// Returns the roots that define an object which another defines too, each with a unique name.
+    /// Returns the roots that are landscapes of their own, each with a unique name.
     fn find_conflicting(
         &self,
         roots: &BTreeMap<String, [LoadedSources; 2]>,
@@ -207,11 +235,25 @@ impl ManifestLoader<'_> {
                 }
             }
         }
-        let conflicting: BTreeSet<&str> = owners
+        let mut conflicting: BTreeSet<&str> = owners
             .into_values()
             .filter(|roots| roots.len() > 1)
             .flatten()
             .collect();
+        let has_objects = |loaded: &LoadedSources| {
+            loaded
+                .units
+                .iter()
+                .any(|unit| !unit.apply.members.is_empty())
+        };
+        let destinations: Vec<&str> = roots
+            .iter()
+            .filter(|(root, sides)| root.starts_with(DESTINATION) && sides.iter().any(has_objects))
+            .map(|(root, _)| root.as_str())
+            .collect();
+        if destinations.len() > 1 {
+            conflicting.extend(destinations);
+        }
         let name = |root: &str| {
             let last = split_path(root).1;
             let is_unique = conflicting

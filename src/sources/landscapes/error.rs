@@ -20,7 +20,12 @@ pub(crate) enum RenderError {
     MissingDependency(String),
     /// A directory with more than one kustomization file.
     SeveralKustomizations(String),
-    TooManyFluxObjects,
+    /// The name of the deployer.
+    TooManyDeployerObjects(&'static str),
+    /// An input that the deployer does not see, and why.
+    NotDeployed(String, &'static str),
+    /// Why a deployer rejects a unit whose objects were loaded nonetheless.
+    Undeployable(String),
     Unavailable(String, SkipReason),
     Renderer(&'static str, ProcessError),
     Export(io::Error),
@@ -34,6 +39,8 @@ impl RenderError {
             self,
             Self::Missing(_)
                 | Self::InvalidYaml(_)
+                | Self::NotDeployed(..)
+                | Self::Undeployable(_)
                 | Self::StaleLock(..)
                 | Self::SeveralKustomizations(_)
                 | Self::Renderer(_, ProcessError::Failed(_))
@@ -79,9 +86,11 @@ impl fmt::Display for RenderError {
                     "the directory of {file} has more than one kustomization file"
                 )
             }
-            Self::TooManyFluxObjects => {
-                f.write_str("the Flux Kustomizations are circular or too numerous")
+            Self::TooManyDeployerObjects(name) => {
+                write!(f, "the {name} objects are circular or too numerous")
             }
+            Self::NotDeployed(path, reason) => write!(f, "{path} is needed, but {reason}"),
+            Self::Undeployable(message) => f.write_str(message),
             Self::Unavailable(path, reason) => {
                 write!(f, "cannot read {path}: {reason}; {}", reason.help())
             }

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use crate::base::coverage::UNRENDERED_EDIT;
 use crate::sources::landscapes::error::{RenderError, SourceError, SourceFailure};
 use crate::sources::landscapes::loader::{ManifestLoader, UNRENDERED};
 
@@ -31,7 +32,17 @@ impl ManifestLoader<'_> {
                 error: failure.error,
             }
         };
+        let mut noted = HashSet::new();
         for failure in head {
+            if matches!(failure.error, RenderError::Undeployable(_))
+                && in_base.contains(&failure.fingerprint)
+            {
+                if failure.is_changed && noted.insert(failure.file.clone()) {
+                    let message = format!("this change may not be deployed: {}", failure.error);
+                    self.add_note(&failure.file, UNRENDERED_EDIT, message, "");
+                }
+                continue;
+            }
             // A new landscape can also name a source that exists in neither revision.
             let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
             if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
@@ -47,6 +58,7 @@ impl ManifestLoader<'_> {
         for failure in base {
             let SourceFailure { file, error, .. } = &failure;
             if in_head.contains(&failure.fingerprint)
+                || matches!(error, RenderError::Undeployable(_))
                 || is_new && matches!(error, RenderError::Missing(_))
             {
                 continue;

@@ -21,7 +21,7 @@ const MAX_LOCAL_DEPENDENCIES: usize = 256;
 
 /// A file that a renderer reads.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct RenderInput {
+pub(crate) struct RenderInput {
     /// The path in the repository.
     pub path: String,
     /// The path at which the renderer expects it.

@@ -11,12 +11,14 @@ use crate::sources::landscapes::content::{
     contains_gardener_objects, has_gardener_name, has_gardener_values, names_gardener_kind,
     top_level_value,
 };
-use crate::sources::landscapes::deployers::{Deployer, DeployerKind, FLUX_OWN_SOURCE};
+use crate::sources::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::helm::{CHART_FILE, GardenerChart};
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::summary::{FileSummary, SummaryCache};
-use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::sources::repository::{
+    FileTree, Origin, is_manifest_name, is_within, list_parents, split_path,
+};
 
 /// The extensions of files that another tool turns into manifests.
 const TEMPLATE_EXTENSIONS: [&str; 12] = [
@@ -54,7 +56,7 @@ pub(super) struct SourceInventory {
     /// The templates of other tools that contain Gardener objects.
     pub foreign_templates: Vec<String>,
     /// The deployers that may lead to Gardener objects.
-    pub deployers: Vec<Deployer>,
+    pub deployers: Vec<Definition>,
     /// The positions in `deployers` by kind and name.
     deployer_positions: HashMap<(DeployerKind, String), Vec<usize>>,
     /// The paths that deployers name but that do not exist, by the deployer's kind, name and file.
@@ -63,7 +65,8 @@ pub(super) struct SourceInventory {
     pub unrelated_values: HashSet<String>,
     /// The files that supply each ConfigMap and Secret, by name.
     value_objects: HashMap<String, Vec<String>>,
-    repositories: HashMap<String, (String, bool)>,
+    /// The objects that tell deployers where their files are, as they are written.
+    pub sources: ObjectStore,
     /// The manifests, charts, kustomizations and deployers that may lead to Gardener objects.
     relevant: BTreeSet<String>,
     /// Those files, and the files that lead to their variables, their values or a Garden.
@@ -73,6 +76,7 @@ pub(super) struct SourceInventory {
 impl SourceInventory {
     pub(crate) fn scan(
         tree: &FileTree,
+        origin: &Origin,
         directory: &str,
         is_excluded: &dyn Fn(&str) -> bool,
         cache: &mut SummaryCache,
@@ -81,7 +85,7 @@ impl SourceInventory {
         let mut files = tree.files_in(directory);
         files.retain(|file| !is_excluded(file));
         inventory.add_charts(tree, &files);
-        let mut deployers = Vec::new();
+        let (mut deployers, mut sources) = (Vec::new(), Vec::new());
         for file in files {
             let extension = file.rsplit('.').next().unwrap_or_default();
             let (parent, name) = split_path(file);
@@ -104,12 +108,18 @@ impl SourceInventory {
                 None => read(),
             };
             deployers.extend(summary.deployers.iter().cloned());
+            sources.extend(summary.sources.iter().map(|source| (file, source.clone())));
             if inventory.find_chart(file).is_none() {
                 inventory.add_file(file, &summary);
             }
         }
         inventory.link_kustomizations(tree, directory);
-        inventory.link_deployers(tree, deployers);
+        for (file, source) in sources {
+            if !inventory.fragments.contains(file) {
+                inventory.sources.insert(source, vec![file.to_owned()]);
+            }
+        }
+        inventory.link_deployers(tree, origin, deployers);
         inventory
     }
 
@@ -158,10 +168,6 @@ impl SourceInventory {
                 .entry(name.clone())
                 .or_default()
                 .push(file.clone());
-        }
-        for (name, url, is_pinned) in &summary.repositories {
-            self.repositories
-                .insert(name.clone(), (url.clone(), *is_pinned));
         }
     }
 
@@ -217,19 +223,21 @@ impl SourceInventory {
             })
     }
 
-    fn link_deployers(&mut self, tree: &FileTree, mut deployers: Vec<Deployer>) {
+    fn link_deployers(&mut self, tree: &FileTree, origin: &Origin, mut deployers: Vec<Definition>) {
         let mut complete: HashMap<_, (Vec<String>, Vec<String>)> = HashMap::new();
         let mut targets_by_file: HashMap<_, Vec<String>> = HashMap::new();
         for deployer in &mut deployers {
-            if let Some(target) = deployer
-                .targets
-                .first()
-                .filter(|_| deployer.targets.iter().all(|path| !tree.has_files_in(path)))
-            {
+            let is_missing = deployer.targets.iter().all(|path| !tree.has_files_in(path));
+            let missing = deployer.targets.first().filter(|_| is_missing).cloned();
+            deployer.resolve(&SourceContext {
+                tree,
+                origin,
+                objects: &self.sources,
+            });
+            if let Some(target) = missing.filter(|_| deployer.targets.is_empty()) {
                 let key = (deployer.kind, deployer.name.clone(), deployer.file.clone());
-                self.missing_targets.insert(key, target.clone());
+                self.missing_targets.insert(key, target);
             }
-            self.separate_remotes(tree, deployer);
             let (targets, remotes) = complete
                 .entry((deployer.kind, deployer.name.clone()))
                 .or_default();
@@ -264,7 +272,7 @@ impl SourceInventory {
         let seeds = deployers
             .iter()
             .filter(|deployer| self.supplies_gardener_objects(tree, deployer));
-        let seeds: Vec<&Deployer> = seeds.collect();
+        let seeds: Vec<&Definition> = seeds.collect();
         relevant.extend(seeds.iter().map(|deployer| deployer.file.clone()));
         self.propagate(&mut relevant, &deployers);
         self.relevant = relevant;
@@ -273,6 +281,7 @@ impl SourceInventory {
         for deployer in &deployers {
             if self.is_relevant_deployer(tree, deployer) {
                 needed.extend(self.value_object_files(deployer).cloned());
+                needed.extend(deployer.source_files.iter().cloned());
                 let positions = self
                     .deployer_positions
                     .entry((deployer.kind, deployer.name.clone()));
@@ -287,25 +296,7 @@ impl SourceInventory {
         self.needed = needed;
     }
 
-    /// Moves the targets that are not in this repository to `remotes`.
-    pub(crate) fn separate_remotes(&self, tree: &FileTree, deployer: &mut Deployer) {
-        let source = deployer.flux_source.as_ref();
-        let repository = source.and_then(|(_, name)| self.repositories.get(name));
-        let own_repository = self.repositories.get(FLUX_OWN_SOURCE);
-        let is_git = source.is_none_or(|(kind, _)| kind == "GitRepository");
-        let is_foreign = is_git
-            && repository
-                .zip(own_repository)
-                .is_some_and(|(a, b)| a.0 != b.0);
-        // Every repository has a root, so that path alone does not identify this one.
-        let is_own_root = is_git && repository.is_none_or(|(_, is_pinned)| !is_pinned);
-        let remotes = deployer.targets.extract_if(.., |target| {
-            is_foreign || target.is_empty() && !is_own_root || !tree.has_files_in(target)
-        });
-        deployer.remotes.extend(remotes);
-    }
-
-    pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Deployer) -> bool {
+    pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Definition) -> bool {
         deployer
             .targets
             .iter()
@@ -314,7 +305,7 @@ impl SourceInventory {
     }
 
     /// Returns whether the values or patches of a deployer suggest Gardener objects on their own.
-    fn supplies_gardener_objects(&self, tree: &FileTree, deployer: &Deployer) -> bool {
+    fn supplies_gardener_objects(&self, tree: &FileTree, deployer: &Definition) -> bool {
         let is_opaque = deployer.targets.iter().all(|target| tree.contains(target));
         let mut files = values_files(tree, deployer);
         files.extend(self.value_object_files(deployer).map(String::as_str));
@@ -333,7 +324,7 @@ impl SourceInventory {
     }
 
     /// Adds the kustomizations and deployers that lead to one of `files`.
-    fn propagate(&self, files: &mut BTreeSet<String>, deployers: &[Deployer]) {
+    fn propagate(&self, files: &mut BTreeSet<String>, deployers: &[Definition]) {
         loop {
             let count = files.len();
             for kustomization in self.kustomizations.values() {
@@ -368,7 +359,7 @@ impl SourceInventory {
         self.leads_to(&self.relevant, path)
     }
 
-    /// Returns whether a file or directory has to be rendered in order to follow Flux.
+    /// Returns whether a file or directory has to be rendered in order to follow a deployer.
     pub(crate) fn is_needed(&self, path: &str) -> bool {
         self.leads_to(&self.needed, path)
     }
@@ -411,7 +402,7 @@ impl SourceInventory {
         files
     }
 
-    /// Returns the files and kustomizations that Flux applies for a directory without a kustomization.
+    /// Returns the files and kustomizations in a directory that has no kustomization itself.
     pub(crate) fn generated_resources<'t>(
         &self,
         tree: &'t FileTree,
@@ -435,7 +426,7 @@ impl SourceInventory {
     /// Returns the files that supply the ConfigMaps and Secrets of a deployer.
     pub(crate) fn value_object_files<'i>(
         &'i self,
-        deployer: &'i Deployer,
+        deployer: &'i Definition,
     ) -> impl Iterator<Item = &'i String> {
         deployer
             .value_objects
@@ -460,7 +451,7 @@ impl SourceInventory {
         &self,
         kind: DeployerKind,
         name: &str,
-    ) -> impl Iterator<Item = &Deployer> + use<'_> {
+    ) -> impl Iterator<Item = &Definition> + use<'_> {
         let positions = self.deployer_positions.get(&(kind, name.to_owned()));
         positions
             .into_iter()
@@ -496,11 +487,6 @@ impl SourceInventory {
     }
 }
 
-/// Returns the directories that contain `path`, starting with the root.
-fn list_parents(path: &str) -> impl Iterator<Item = &str> {
-    std::iter::once("").chain(path.match_indices('/').map(|(end, _)| &path[..end]))
-}
-
 /// Returns whether one of `files` is `path` or is inside it.
 pub(super) fn has_file_in(files: &BTreeSet<String>, path: &str) -> bool {
     let prefix = if path.is_empty() {
@@ -516,7 +502,7 @@ pub(super) fn has_file_in(files: &BTreeSet<String>, path: &str) -> bool {
 }
 
 /// Returns the values files of a deployer that exist.
-pub(super) fn values_files<'t>(tree: &'t FileTree, deployer: &Deployer) -> Vec<&'t str> {
+pub(super) fn values_files<'t>(tree: &'t FileTree, deployer: &Definition) -> Vec<&'t str> {
     let mut files = Vec::new();
     for pattern in &deployer.values_files {
         let Some(end) = pattern.find('*') else {

@@ -23,6 +23,7 @@ use crate::sources::inputs;
 use crate::sources::landscapes::content::contains_gardener_objects;
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::inventory::SourceInventory;
+use crate::sources::landscapes::outline::DocumentOutline;
 use crate::sources::landscapes::probe_monitor::ProbeMonitor;
 use crate::sources::landscapes::render::{RenderJob, RenderOptions, Renderer};
 use crate::sources::landscapes::rendered::{object_label, split_documents, with_default_namespace};
@@ -30,7 +31,7 @@ use crate::sources::landscapes::secrets::may_hold_secrets;
 use crate::sources::landscapes::summary::SummaryCache;
 use crate::sources::landscapes::variables::Variables;
 use crate::sources::repository::{
-    FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
+    FileTree, Origin, SkipReason, is_manifest_name, is_within, join_path, split_path,
 };
 use crate::sources::settings::relative_path;
 
@@ -141,9 +142,12 @@ pub(super) struct LoaderCache {
     pub inline_paths: HashSet<String>,
     /// The paths that Helm read as values.
     pub values_paths: HashSet<String>,
-    /// The paths that were read in order to follow Flux.
+    /// The paths that were read in order to follow a deployer.
     pub flux_paths: HashSet<String>,
-    /// The ConfigMaps and Secrets that Flux objects refer to, and that were not found.
+    /// The paths that a deployer passes over, with the reason.
+    pub undeployed: BTreeMap<String, String>,
+    pub outlines: HashMap<FileId, Rc<[DocumentOutline]>>,
+    /// The ConfigMaps and Secrets that deployer objects refer to, and that were not found.
     pub missing_value_objects: HashSet<String>,
     /// For each input of a renderer, a kustomization or chart that it belongs to.
     pub consumers: HashMap<String, String>,
@@ -187,7 +191,7 @@ pub(super) struct OutputKey {
     changed_inputs: Vec<(String, u64)>,
 }
 
-/// The tree of the head or of the base.
+/// The tree of the head or of the base, or one that a deployer reads in its place.
 #[derive(Clone, Copy)]
 pub(super) struct Revision<'a> {
     pub tree: &'a FileTree,
@@ -229,6 +233,17 @@ impl<'a> ManifestLoader<'a> {
             .collect()
     }
 
+    /// The base knows which branch the change is for.
+    pub(crate) fn origin(&self) -> &'a Origin {
+        &self.base.unwrap_or(self.head).origin
+    }
+
+    /// Returns whether a revision has another tree than the head or base that it stands for.
+    fn is_pinned(&self, revision: Revision<'_>) -> bool {
+        let own = self.base.filter(|_| !revision.is_head).unwrap_or(self.head);
+        !std::ptr::eq(revision.tree, own)
+    }
+
     /// Without a base revision, every file counts as changed.
     pub(crate) fn is_changed(&self, path: &str) -> bool {
         self.base
@@ -255,6 +270,7 @@ impl<'a> ManifestLoader<'a> {
         let is_excluded = |path: &str| self.is_excluded(path);
         let inventory = Rc::new(SourceInventory::scan(
             revision.tree,
+            self.origin(),
             directory,
             &is_excluded,
             &mut summaries,
@@ -291,6 +307,9 @@ impl<'a> ManifestLoader<'a> {
         path: &str,
         is_named: bool,
     ) -> Result<InputFile, SkipReason> {
+        if self.is_pinned(revision) {
+            return self.read_pinned(revision.tree, path);
+        }
         let revision = match revision.is_head || self.is_changed(path) {
             true => revision,
             false => self.head_revision(),
@@ -321,6 +340,25 @@ impl<'a> ManifestLoader<'a> {
         input
     }
 
+    /// Reads a file of a third revision. It is no part of the change, even if the path is.
+    fn read_pinned(&mut self, tree: &FileTree, path: &str) -> Result<InputFile, SkipReason> {
+        if !self.is_changed(path) && tree.is_unchanged(self.head, path) {
+            return self.read(self.head_revision(), path, false);
+        }
+        tree.read(path)?;
+        let name = self.display_name_in(
+            Revision {
+                tree,
+                is_head: false,
+            },
+            path,
+        );
+        let source = self
+            .empty_source(name, path)
+            .with_text(tree.read_lossy(path));
+        Ok(self.add_generated(source.rendered(Arc::new([]))))
+    }
+
     /// Reads a file that the command cannot do without.
     pub(crate) fn read_required(
         &mut self,
@@ -335,9 +373,10 @@ impl<'a> ManifestLoader<'a> {
 
     /// Reads a manifest, or records why it was skipped.
     pub(crate) fn read_or_skip(&mut self, revision: Revision<'_>, path: &str) -> Option<InputFile> {
-        self.cache
-            .loaded_paths
-            .extend([path, revision.tree.real_path(path)].map(str::to_owned));
+        if !self.is_pinned(revision) {
+            let paths = [path, revision.tree.real_path(path)];
+            self.cache.loaded_paths.extend(paths.map(str::to_owned));
+        }
         match self.read(revision, path, false) {
             Ok(input) => (!is_baseline(self.sources.get(input.file).text())).then_some(input),
             Err(reason) => {
@@ -452,10 +491,15 @@ impl<'a> ManifestLoader<'a> {
         }
         let path = self.head.relative_path(Path::new(source.path()));
         self.cache.substituted_paths.extend(path);
-        let substituted = source.with_text(variables.substitute(source.text()));
-        self.add_generated(match substituted.rendered_from() {
-            Some(_) => substituted,
-            None => substituted.rendered(Arc::new([])),
+        self.replace_text(input, variables.substitute(source.text()))
+    }
+
+    /// Returns a manifest as a deployer modifies it.
+    pub(crate) fn replace_text(&mut self, input: InputFile, text: String) -> InputFile {
+        let source = self.sources.get(input.file).with_text(text);
+        self.add_generated(match source.rendered_from() {
+            Some(_) => source,
+            None => source.rendered(Arc::new([])),
         })
     }
 
@@ -500,7 +544,8 @@ impl<'a> ManifestLoader<'a> {
     pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
         let Revision { tree, is_head } = revision;
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
-        for path in &paths {
+        let is_pinned = self.is_pinned(revision);
+        for path in paths.iter().filter(|_| !is_pinned) {
             for path in [path.as_str(), tree.real_path(path)] {
                 self.cache.rendered_paths.insert(path.to_owned());
                 self.cache
@@ -514,7 +559,7 @@ impl<'a> ManifestLoader<'a> {
             self.cache.values_paths.extend(values);
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.
-        let is_changed = paths.iter().any(|path| self.is_changed(path));
+        let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
         let key = self.identify_output(tree, &job);
         let cached = self
             .cache
@@ -553,6 +598,7 @@ impl<'a> ManifestLoader<'a> {
                 probe.observe(&job.target, &output);
             }
         } else if self.base.is_some()
+            && !is_pinned
             && (output.contains(GROUP) || self.inventory(revision, "").is_needed(&job.target))
         {
             for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
@@ -590,8 +636,9 @@ impl<'a> ManifestLoader<'a> {
 
     fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
         let paths = job.inputs.iter().map(|input| &input.path);
-        let changed =
-            paths.filter(|path| self.base.is_some_and(|base| !base.is_unchanged(tree, path)));
+        let reference = self.base.unwrap_or(self.head);
+        let changed = paths
+            .filter(|path| !std::ptr::eq(reference, tree) && !reference.is_unchanged(tree, path));
         let hash = |path: &String| {
             let mut hasher = DefaultHasher::new();
             tree.read(path).ok().hash(&mut hasher);
@@ -614,7 +661,16 @@ impl<'a> ManifestLoader<'a> {
         let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(revision.tree));
         let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
         let mut files = Vec::new();
+        let current = self
+            .base_revision()
+            .filter(|_| !revision.is_head)
+            .unwrap_or(self.head_revision());
         for path in paths.filter(|path| seen.insert(*path)) {
+            let revision = if job.definitions.contains(path) {
+                current
+            } else {
+                revision
+            };
             let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
                 continue;
             };

@@ -27,8 +27,13 @@ pub(crate) fn find_unevaluated_mentions(
     let is_excluded = |path: &str| {
         !reader.exclude().is_empty() && matches_patterns(reader.exclude(), &tree.root.join(path))
     };
-    let inventory =
-        SourceInventory::scan(&tree, &directory, &is_excluded, &mut SummaryCache::new());
+    let inventory = SourceInventory::scan(
+        &tree,
+        &tree.origin,
+        &directory,
+        &is_excluded,
+        &mut SummaryCache::new(),
+    );
     let mentions_name = |text: &str| {
         text.split(|character: char| character.is_whitespace() || "\"':,[]{}".contains(character))
             .any(|word| word == name)

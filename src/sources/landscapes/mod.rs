@@ -1,4 +1,4 @@
-//! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and Flux.
+//! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and deployers.
 
 mod content;
 mod deployer_gaps;
@@ -7,18 +7,17 @@ mod discovery;
 mod edited_inputs;
 mod error;
 mod failures;
-mod flux;
-mod flux_jobs;
-mod flux_values;
 mod gaps;
 mod helm;
 mod hunks;
 mod inline_objects;
 mod inventory;
 mod kustomize;
+mod loaded;
 mod loader;
 mod mentions;
 mod object_filter;
+mod outline;
 mod overlaps;
 mod preview;
 mod probe;
@@ -34,9 +33,12 @@ mod sources;
 mod summary;
 mod template_inputs;
 mod template_variables;
+mod unit_gaps;
+mod unit_loading;
 mod unrendered_edits;
 mod value_lines;
 mod variables;
+mod walk;
 mod workspace;
 
 pub(crate) use loader::LandscapeManifests;

@@ -6,23 +6,14 @@ use serde_json::Value;
 
 use crate::base::yaml;
 use crate::sources::landscapes::content::{parse_documents, string_at, top_level_value};
-use crate::sources::landscapes::deployers::{DeployerKind, may_patch_gardener};
+use crate::sources::landscapes::deployers::{DeployerKind, remove_field};
 use crate::sources::landscapes::inventory::SourceInventory;
 
-/// The fields of Flux objects that only pass something on to a render.
-const DEPLOYER_INPUTS: [&str; 5] = [
-    "/spec/postBuild",
-    "/spec/components",
-    "/spec/values",
-    "/spec/valuesFrom",
-    "/spec/postRenderers",
-];
-const DEPLOYER_PATCHES: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 const VALUE_OBJECT_INPUTS: [&str; 3] = ["/data", "/stringData", "/binaryData"];
 
 #[derive(Clone, Default)]
 pub(super) struct ObjectFilter {
-    /// The Flux objects that lead to Gardener objects, by kind and name.
+    /// The deployer objects that lead to Gardener objects, by kind and name.
     deployers: HashSet<(DeployerKind, String)>,
     /// The names of the ConfigMaps and Secrets that those read.
     value_objects: HashSet<String>,
@@ -111,28 +102,8 @@ impl ObjectFilter {
         } else if let Some(kind) = DeployerKind::from_object(object)
             && self.deployers.contains(&(kind, name))
         {
-            for pointer in DEPLOYER_INPUTS {
-                remove_field(object, pointer);
-            }
-            for field in DEPLOYER_PATCHES {
-                let pointer = format!("/spec/{field}");
-                if let Some(Value::Array(patches)) = object.pointer_mut(&pointer) {
-                    patches.retain(|patch| !may_patch_gardener(patch));
-                    if patches.is_empty() {
-                        remove_field(object, &pointer);
-                    }
-                }
-            }
+            kind.deployer().remove_render_inputs(object);
         }
-    }
-}
-
-fn remove_field(object: &mut Value, pointer: &str) {
-    let (parent, key) = pointer.rsplit_once('/').unwrap_or_default();
-    if let Some(Value::Object(entries)) = object.pointer_mut(parent) {
-        entries.remove(&key.replace("~1", "/").replace("~0", "~"));
-    } else if let Some(item) = object.pointer_mut(pointer) {
-        *item = Value::Null;
     }
 }
 

@@ -15,7 +15,7 @@ use crate::host::Io;
 use crate::sources::landscapes::content::{
     ObjectIdentity, object_identities, parse_documents, string_at,
 };
-use crate::sources::landscapes::discovery::{find_flux_roots, landscape_name};
+use crate::sources::landscapes::discovery::{DeployerRoot, find_roots, landscape_name};
 use crate::sources::landscapes::helm::GardenerChart;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
@@ -90,7 +90,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
-    for (root, entries) in find_flux_roots(&tree, &inventory) {
+    for (root, DeployerRoot { deployer, entries }) in find_roots(&tree, &inventory) {
         let name = landscape_name(split_path(&root).1);
         // Flux applies a whole directory, so name single files only if it has other sources too.
         let is_cluster = !root.is_empty()
@@ -101,8 +101,12 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
                 .charts
                 .iter()
                 .any(|chart| is_within(&chart.file, &root));
-        for entry in if is_cluster { vec![root] } else { entries } {
-            proposer.try_source(&name, ManifestSource::Flux(entry));
+        let entries = if is_cluster { vec![root] } else { entries };
+        for source in entries
+            .into_iter()
+            .filter_map(|entry| deployer.to_source(entry))
+        {
+            proposer.try_source(&name, source);
         }
     }
     let flux_paths = proposer.loader.cache.flux_paths.clone();
@@ -437,7 +441,7 @@ fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
     section
 }
 
-fn format_source(source: &ManifestSource) -> String {
+pub(super) fn format_source(source: &ManifestSource) -> String {
     match source {
         ManifestSource::Path(path) => format!("path: {}", quote_path(path)),
         ManifestSource::Kustomize(path) => format!("kustomize: {}", quote_path(path)),

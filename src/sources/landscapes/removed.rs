@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::LandscapeConfig;
 use crate::sources::landscapes::content::ObjectIdentity;
-use crate::sources::landscapes::flux::LoadedSources;
+use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader};
 use crate::sources::landscapes::rendered::link_rendered_revisions;
 

@@ -10,15 +10,19 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 use crate::host::{Io, disk};
+use crate::sources::landscapes::content::{
+    has_gardener_name, names_gardener_kind, parse_documents,
+};
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::helm::{
     CHART_FILE, ChartFiles, RenderInput, supported_kube_version,
 };
-use crate::sources::landscapes::kustomize::Kustomization;
+use crate::sources::landscapes::kustomize::{Kustomization, is_remote_reference};
 use crate::sources::landscapes::secrets::{SecretWords, may_hold_secrets};
 use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
 
@@ -48,7 +52,7 @@ impl RenderOptions {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Renderer {
+pub(crate) enum Renderer {
     #[default]
     Kustomize,
     Helm,
@@ -56,14 +60,14 @@ pub(super) enum Renderer {
 
 /// Identifies a Helm release within a landscape, whichever source leads to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct ReleaseId {
+pub(crate) struct ReleaseId {
     pub entry_file: String,
     pub flags: Vec<String>,
 }
 
 /// One invocation of a renderer.
 #[derive(Debug, Default)]
-pub(super) struct RenderJob {
+pub(crate) struct RenderJob {
     pub renderer: Renderer,
     /// The kustomization directory or the chart.
     pub target: String,
@@ -78,7 +82,7 @@ pub(super) struct RenderJob {
     pub generated: BTreeMap<String, String>,
     /// The namespace in which Helm installs objects that have none.
     pub namespace: Option<String>,
-    /// Lists of Kustomize patches for the output.
+    /// Kustomizations without `resources`, which are applied to the output in turn.
     pub post_renderers: Vec<Value>,
     /// Whether the values come from a Secret.
     pub has_secret_values: bool,
@@ -86,6 +90,29 @@ pub(super) struct RenderJob {
     pub problem: Option<RenderError>,
     missing_dependency: Option<String>,
     flags: Vec<String>,
+}
+
+/// Drops unrelated remote resources from the kustomizations of a job.
+fn without_remote_bases(tree: &FileTree, job: &RenderJob) -> BTreeMap<String, String> {
+    let mut generated = job.generated.clone();
+    for input in &job.inputs {
+        if !KUSTOMIZATION_FILE_NAMES.contains(&split_path(&input.path).1) {
+            continue;
+        }
+        let text = generated
+            .entry(input.path.clone())
+            .or_insert_with(|| tree.read_lossy(&input.path));
+        if let Some(mut kustomization) = parse_documents(text).pop()
+            && let Some(Value::Array(resources)) = kustomization.get_mut("resources")
+        {
+            resources.retain(|resource| {
+                let reference = resource.as_str().unwrap_or_default();
+                !is_remote_reference(reference) || has_gardener_name(reference)
+            });
+            *text = kustomization.to_string();
+        }
+    }
+    generated
 }
 
 /// Resolves a configured path against the directory of the configuration file.
@@ -135,6 +162,32 @@ impl RenderJob {
         });
         job.generated = generated;
         job
+    }
+
+    /// Like `kustomize`, but a build that is only needed for its deployer objects skips remote bases.
+    pub(crate) fn kustomize_offline(
+        tree: &FileTree,
+        target: &str,
+        generated: BTreeMap<String, String>,
+        options: &RenderOptions,
+    ) -> Self {
+        let job = Self::kustomize(tree, target, generated, options);
+        // The patches in a deployer's object name Gardener kinds too, but do not apply to this build.
+        let is_gardener = |text: String| {
+            names_gardener_kind(&text)
+                && !text.contains("fluxcd.io/")
+                && !text.contains("argoproj.io/")
+        };
+        let has_objects = || {
+            let inputs = job.inputs.iter().map(|input| tree.read_lossy(&input.path));
+            inputs
+                .chain(job.generated.values().cloned())
+                .any(is_gardener)
+        };
+        match matches!(job.problem, Some(RenderError::Remote(_))) && !has_objects() {
+            true => Self::kustomize(tree, target, without_remote_bases(tree, &job), options),
+            false => job,
+        }
     }
 
     /// Renders `release`, whose paths are relative to `directory`.
@@ -253,9 +306,10 @@ impl RenderJob {
             self.flags.push(format!("--kube-version={version}"));
             output = self.invoke(tree, options);
         }
-        for patches in &self.post_renderers {
+        for transforms in &self.post_renderers {
             let text = output?;
-            let kustomization = json!({"resources": ["rendered.yaml"], "patches": patches});
+            let mut kustomization = transforms.clone();
+            kustomization["resources"] = json!(["rendered.yaml"]);
             let files = [
                 ("kustomization.yaml", kustomization.to_string()),
                 ("rendered.yaml", text),

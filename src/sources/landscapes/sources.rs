@@ -5,14 +5,16 @@ use std::sync::Arc;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::deployment::ApplyMode;
+use crate::sources::landscapes::deployers::find_configured;
 use crate::sources::landscapes::error::RenderError;
-use crate::sources::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{
     LandscapeManifests, ManifestLoader, Revision, UNRENDERED,
 };
 use crate::sources::landscapes::render::{RenderJob, resolve_path};
 use crate::sources::landscapes::rendered::link_rendered_revisions;
 use crate::sources::landscapes::variables::Variables;
+use crate::sources::landscapes::walk::DeployerWalk;
 use crate::sources::repository::join_path;
 
 impl ManifestLoader<'_> {
@@ -44,9 +46,11 @@ impl ManifestLoader<'_> {
                     let Some(path) = self.find_source(revision, directory, path) else {
                         continue;
                     };
-                    if let ManifestSource::Flux(_) = source {
+                    if let Some(deployer) = find_configured(source) {
                         let configured = landscape.variables.as_deref();
-                        let mut walked = FluxWalk::load(self, revision, &[path], configured);
+                        let mut walked =
+                            DeployerWalk::load(self, revision, deployer, &[path], configured)
+                                .merge();
                         let manifests = std::mem::take(&mut walked.manifests);
                         self.merge_source(&mut loaded.manifests, manifests);
                         loaded.extend(&walked);
@@ -135,6 +139,7 @@ impl ManifestLoader<'_> {
                 true => ApplyMode::ServerForce,
                 false => mode,
             });
+        let units = self.compare_units(&sides[1].units, &sides[0].units);
         let repeated = self.find_repeated(&sides[1].releases, &sides[0].releases);
         let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
             let mut seen = HashSet::new();
@@ -152,7 +157,7 @@ impl ManifestLoader<'_> {
             new,
             gaps: Vec::new(),
             apply_mode,
-            units: Arc::default(),
+            units: Arc::new(units),
             repeated,
             is_removed: false,
         }

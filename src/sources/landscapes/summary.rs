@@ -9,7 +9,7 @@ use crate::sources::landscapes::content::{
     contains_gardener_objects, kinds_in, list_at, names_gardener_kind, parse_documents, string_at,
     strings_in,
 };
-use crate::sources::landscapes::deployers::Deployer;
+use crate::sources::landscapes::deployers::{DEPLOYERS, Definition, is_source_object};
 use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// What one file defines.
@@ -17,11 +17,11 @@ use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_pa
 pub(super) struct FileSummary {
     pub has_objects: bool,
     pub has_garden: bool,
-    pub deployers: Vec<Deployer>,
+    pub deployers: Vec<Definition>,
     /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
     pub value_objects: Vec<(String, String)>,
-    /// The name and URL of each Flux GitRepository, and whether it is pinned to a version.
-    pub repositories: Vec<(String, String, bool)>,
+    /// The objects that tell deployers where their files are.
+    pub sources: Vec<Value>,
 }
 
 /// Summaries by path and git object ID, which the revisions share.
@@ -38,35 +38,20 @@ impl FileSummary {
             has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
             ..Self::default()
         };
-        let markers = [
-            "fluxcd.io/",
-            "argoproj.io/",
-            "releases:",
-            "Generator",
-            "patches",
-            "helmCharts",
-            "kind: ConfigMap",
-            "kind: Secret",
-        ];
-        if !markers.iter().any(|marker| text.contains(marker)) {
+        let markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
+        let mut markers = markers.chain(&["Generator", "patches"]);
+        let has_values = (text.contains("ConfigMap") || text.contains("Secret"))
+            && kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"));
+        if !has_values && !markers.any(|marker| text.contains(marker)) {
             return summary;
         }
         let documents = parse_documents(&text);
-        summary.deployers = Deployer::find_all(path, &text, &documents);
+        summary.deployers = Definition::find_all(path, &text, &documents);
         for document in &documents {
             let name = string_at(document, "/metadata/name").to_owned();
             match string_at(document, "/kind") {
                 "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
-                "GitRepository" => {
-                    let url = string_at(document, "/spec/url").trim_end_matches(".git");
-                    let reference = &document["spec"]["ref"];
-                    let is_pinned = ["tag", "semver", "commit"]
-                        .iter()
-                        .any(|key| !reference[key].is_null());
-                    summary
-                        .repositories
-                        .push((name, split_path(url).1.to_owned(), is_pinned));
-                }
+                _ if is_source_object(document) => summary.sources.push(document.clone()),
                 _ => summary.add_generators(path, document),
             }
         }

@@ -11,11 +11,11 @@ use crate::base::yaml::{self, NodeValue, Tree};
 use crate::sources::landscapes::content::parse_documents;
 
 /// The label or annotation that turns substitution off for an object.
-const SUBSTITUTE_KEY: &str = "kustomize.toolkit.fluxcd.io/substitute";
+pub(super) const SUBSTITUTE_KEY: &str = "kustomize.toolkit.fluxcd.io/substitute";
 
 /// What becomes of a variable that has no value. One that is left in place counts as unknown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum UndefinedVariable {
+pub(crate) enum UndefinedVariable {
     /// It gets its default, or is left in place.
     #[default]
     DefaultOnly,
@@ -26,9 +26,11 @@ pub(super) enum UndefinedVariable {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Variables {
+pub(crate) struct Variables {
     /// `None` for a value that is secret.
     pub values: BTreeMap<String, Option<String>>,
+    /// The files that set each secret variable.
+    pub secret_files: BTreeMap<String, Vec<String>>,
     pub undefined: UndefinedVariable,
     /// The secret variables that substitutions have left in place.
     pub withheld: RefCell<BTreeSet<String>>,

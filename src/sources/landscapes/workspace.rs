@@ -14,8 +14,9 @@ use crate::sources::flags::InputArgs;
 use crate::sources::landscapes::content::{
     contains_gardener_objects, names_gardener_kind, object_identities,
 };
-use crate::sources::landscapes::flux::LoadedSources;
+use crate::sources::landscapes::deployers::{self, Deployer};
 use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
+use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{
     LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
 };
@@ -173,6 +174,7 @@ impl<'a> Workspace<'a> {
     ) -> ChangeReview {
         self.loader
             .note_unrendered_edits(self.landscapes, &self.config_directory);
+        self.loader.note_undeployed_edits();
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         let [old, new] = &self.config_files;
@@ -457,14 +459,17 @@ impl<'a> Workspace<'a> {
             config_directory: &self.config_directory,
             selected,
         };
-        let mut sources = self
+        let sources = self
             .landscapes
             .iter()
             .flat_map(|landscape| &landscape.sources);
-        let has_flux = sources.any(|source| matches!(source, ManifestSource::Flux(_)));
+        let followed: Vec<&str> = sources
+            .filter_map(deployers::find_configured)
+            .map(Deployer::name)
+            .collect();
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
-        self.loader.find_deployer_gaps(search, has_flux);
+        self.loader.find_deployer_gaps(search, &followed);
         for revision in self.loader.revisions() {
             if mode != LoadMode::Selected && (searches_base || revision.is_head) {
                 self.loader.find_gaps(revision, search);

@@ -54,6 +54,8 @@ impl From<GitError> for CliError {
 pub(crate) struct Commit {
     /// The name shown in reports.
     pub label: String,
+    /// The name by which it, or the branch that it is the merge base with, was selected.
+    pub name: String,
     pub id: String,
 }
 
@@ -65,7 +67,7 @@ pub(crate) struct Repository {
 }
 
 impl Repository {
-    fn at(root: &Path) -> Self {
+    pub(super) fn at(root: &Path) -> Self {
         Self {
             root: root.to_owned(),
             is_submodule: false,
@@ -115,6 +117,7 @@ impl Repository {
         ])?;
         Ok(Commit {
             label: name.to_owned(),
+            name: name.to_owned(),
             id: id.ok_or_else(|| GitError::UnknownRevision(name.to_owned()))?,
         })
     }
@@ -124,6 +127,7 @@ impl Repository {
         let id = id.ok_or_else(|| GitError::NoMergeBase(base.label.clone(), head.label.clone()))?;
         Ok(Commit {
             label: id.chars().take(12).collect(),
+            name: base.name.clone(),
             id,
         })
     }
@@ -132,6 +136,23 @@ impl Repository {
     pub(crate) fn branch(&self, name: &str) -> Result<Commit, GitError> {
         self.resolve_in("refs/remotes/", &format!("origin/{name}"))
             .or_else(|error| self.resolve_in("refs/heads/", name).or(Err(error)))
+    }
+
+    /// Returns the branch that a revision names, without its remote.
+    pub(super) fn find_branch_name(&self, revision: &str) -> Option<String> {
+        let args = [
+            "rev-parse",
+            "--verify",
+            "--quiet",
+            "--symbolic-full-name",
+            "--end-of-options",
+            revision,
+        ];
+        let name = self.query(&args).ok()??;
+        let remote = || Some(name.strip_prefix("refs/remotes/")?.split_once('/')?.1);
+        name.strip_prefix("refs/heads/")
+            .or_else(remote)
+            .map(str::to_owned)
     }
 
     /// Counts the commits that `to` has and `from` lacks.

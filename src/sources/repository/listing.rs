@@ -9,11 +9,13 @@ use ignore::WalkBuilder;
 use crate::sources::repository::blobs::BlobReader;
 use crate::sources::repository::git::{Commit, GitError, Repository};
 use crate::sources::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
-use crate::sources::repository::{is_within, join_path, split_path};
+use crate::sources::repository::{Origin, is_within, join_path, split_path};
 
 const SYMLINK_MODE: &str = "120000";
 const SUBMODULE_MODE: &str = "160000";
 const MAX_LINK_LENGTH: u64 = 4096;
+/// Limits the revisions that manifests can make cpcap open, since each keeps a process of git.
+const MAX_REVISIONS: usize = 64;
 const MAX_LINK_DEPTH: usize = 16;
 /// Limits the files that links add, because nested directory links multiply them.
 const MAX_LINKED_FILES: usize = 200_000;
@@ -26,8 +28,25 @@ impl FileTree {
     ) -> Result<Self, GitError> {
         let mut builder = TreeBuilder::new(&repository.root, max_file_size);
         builder.tree.label = Some(commit.label.clone());
+        builder.tree.origin = Rc::new(Origin::new(&repository.root, Some(&commit.name)));
         builder.add_commit(repository, &commit.id, "")?;
         Ok(builder.finish())
+    }
+
+    /// Lists a branch, tag or commit of the same repository, if this clone has it.
+    pub(crate) fn open_revision(&self, name: &str) -> Option<Rc<Self>> {
+        let mut revisions = self.revisions.borrow_mut();
+        let is_allowed = revisions.len() < MAX_REVISIONS;
+        let open = || {
+            let mut commit = is_allowed.then(|| self.origin.resolve(name))??;
+            commit.label = name.trim_start_matches("refs/tags/").to_owned();
+            let tree = Self::from_commit(&self.origin.repository(), &commit, self.max_file_size);
+            tree.ok().map(Rc::new)
+        };
+        revisions
+            .entry(name.to_owned())
+            .or_insert_with(open)
+            .clone()
     }
 
     /// Lists tracked files, and untracked files that git does not ignore. Files outside a sparse
@@ -91,6 +110,8 @@ impl TreeBuilder {
                 label: None,
                 max_file_size,
                 nested_checkouts: Vec::new(),
+                origin: Rc::new(Origin::new(root, None)),
+                revisions: Rc::default(),
                 entries: BTreeMap::new(),
             },
             links: Vec::new(),

@@ -7,12 +7,14 @@ mod blobs;
 mod confinement;
 mod git;
 mod listing;
+mod origin;
 mod tracked;
 mod tree;
 
 pub(crate) use base::find_base;
 pub(crate) use confinement::Confinement;
 pub(crate) use git::{Commit, Repository, ref_names};
+pub(crate) use origin::{Origin, normalize_url};
 pub(crate) use tracked::skipped_tracked_files;
 pub(crate) use tree::{FileTree, SkipReason};
 
@@ -37,6 +39,11 @@ pub(crate) fn join_path(directory: &str, path: &str) -> Option<String> {
 /// Splits a path into its directory and file name.
 pub(crate) fn split_path(path: &str) -> (&str, &str) {
     path.rsplit_once('/').unwrap_or(("", path))
+}
+
+/// Returns the directories that contain `path`, starting with the root.
+pub(crate) fn list_parents(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::once("").chain(path.match_indices('/').map(|(end, _)| &path[..end]))
 }
 
 /// Returns whether `path` is `directory` or is inside it.

@@ -1,6 +1,7 @@
 //! A set of files whose contents are read on demand.
 
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
 use std::fmt;
 use std::fs::File;
 use std::io::{self, Read};
@@ -12,7 +13,7 @@ use crate::host::disk;
 use crate::host::paths::normalize_path;
 use crate::host::process::ProcessError;
 use crate::sources::repository::blobs::BlobReader;
-use crate::sources::repository::{Confinement, is_manifest_name, is_within, split_path};
+use crate::sources::repository::{Confinement, Origin, is_manifest_name, is_within, split_path};
 use crate::sources::values;
 
 /// Why the contents of a path are unavailable.
@@ -103,6 +104,9 @@ pub(crate) struct FileTree {
     pub max_file_size: u64,
     /// Untracked git repositories in the work tree, whose files are not listed.
     pub nested_checkouts: Vec<String>,
+    pub origin: Rc<Origin>,
+    /// The other revisions that have been opened, by name.
+    pub(super) revisions: Rc<RefCell<HashMap<String, Option<Rc<Self>>>>>,
     pub(super) entries: BTreeMap<String, TreeEntry>,
 }
 
@@ -118,6 +122,14 @@ impl FileTree {
         }
         tree.entries.insert(path.to_owned(), entry);
         tree
+    }
+
+    /// Makes a file also appear at `to`, as a link would. Nothing is written.
+    pub(crate) fn add_copy(&mut self, from: &str, to: &str) {
+        if let Some(mut entry) = self.entries.get(from).cloned() {
+            entry.link_target.get_or_insert_with(|| from.to_owned());
+            self.entries.insert(to.to_owned(), entry);
+        }
     }
 
     /// Lists `path` itself if it is a file, or the files inside it, in order.

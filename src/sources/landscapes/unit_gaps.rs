@@ -1,0 +1,146 @@
+//! Compares the deployment units of two revisions, and reports the gaps that matter for the change.
+
+use std::collections::{HashMap, HashSet};
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::base::source::units::{ApplyUnit, LandscapeUnits, UnitId};
+use crate::sources::landscapes::content::{
+    contains_gardener_objects, is_documentation, parse_documents,
+};
+use crate::sources::landscapes::deployers::{GapScope, UnitGap};
+use crate::sources::landscapes::loaded::LoadedUnit;
+use crate::sources::landscapes::loader::{ManifestLoader, UNRENDERED};
+
+impl ManifestLoader<'_> {
+    /// Records the gaps of the units, and returns how they are applied.
+    pub(crate) fn compare_units(
+        &mut self,
+        old: &[Rc<LoadedUnit>],
+        new: &[Rc<LoadedUnit>],
+    ) -> LandscapeUnits {
+        let (old_units, new_units) = (index_units(old), index_units(new));
+        for unit in new {
+            let previous = old_units.get(&unit.apply.id).copied();
+            for gap in &unit.gaps {
+                self.report_unit_gap(gap, unit, previous, true);
+            }
+        }
+        for unit in old {
+            let successor = new_units.get(&unit.apply.id).copied();
+            let is_kept = |gap: &UnitGap| successor.is_some_and(|other| has_gap(other, gap));
+            for gap in unit.gaps.iter().filter(|gap| !is_kept(gap)) {
+                self.report_unit_gap(gap, unit, successor, false);
+            }
+        }
+        LandscapeUnits {
+            old: list_apply_units(old),
+            new: list_apply_units(new),
+        }
+    }
+
+    /// `other` is the same unit in the other revision.
+    fn report_unit_gap(
+        &mut self,
+        gap: &UnitGap,
+        unit: &LoadedUnit,
+        other: Option<&LoadedUnit>,
+        is_head: bool,
+    ) {
+        let is_edited = other.is_some_and(|other| !has_gap(other, gap));
+        let has_objects =
+            |unit: &LoadedUnit| !unit.apply.members.is_empty() || !unit.children.is_empty();
+        let changes_objects = || match other {
+            Some(other) => self.has_other_objects(unit, other),
+            None => has_objects(unit),
+        };
+        let is_blocking = match &gap.scope {
+            GapScope::Objects if self.base.is_none() => {
+                let message = format!("{} {}", self.display_name(&gap.file), gap.problem);
+                return self.add_note(&gap.file, UNRENDERED, message, &gap.help);
+            }
+            GapScope::Objects => is_edited && has_objects(unit) || changes_objects(),
+            GapScope::Edit => is_edited && has_objects(unit) && other.is_some_and(has_objects),
+            GapScope::Cached(paths) => {
+                other.is_some() && !is_edited && self.has_edits_in(paths) && changes_objects()
+            }
+            GapScope::Unrendered(paths) => is_edited && is_head || self.has_edits_in(paths),
+        };
+        if is_blocking || matches!(gap.scope, GapScope::Unrendered(_)) {
+            self.add_gap(&gap.file, &gap.problem, &gap.help, is_blocking);
+        }
+    }
+
+    fn has_edits_in(&self, paths: &[String]) -> bool {
+        let trees = std::iter::once(self.head).chain(self.base);
+        trees
+            .flat_map(|tree| paths.iter().flat_map(|path| tree.files_in(path)))
+            .any(|file| {
+                !is_documentation(file) && !self.is_excluded(file) && self.has_changed_data(file)
+            })
+    }
+
+    fn has_other_objects(&self, unit: &LoadedUnit, other: &LoadedUnit) -> bool {
+        let list_own = |own: &LoadedUnit, other: &LoadedUnit| {
+            let shared: HashSet<_> = other.manifests.iter().map(|input| input.file).collect();
+            let files = own
+                .manifests
+                .iter()
+                .filter(|input| !shared.contains(&input.file));
+            let documents =
+                files.flat_map(|input| parse_documents(self.sources.get(input.file).text()));
+            let mut objects: Vec<String> = documents.map(|object| object.to_string()).collect();
+            objects.retain(|text| contains_gardener_objects(text));
+            objects.extend(own.children.iter().map(Value::to_string));
+            objects.sort_unstable();
+            objects
+        };
+        list_own(unit, other) != list_own(other, unit)
+    }
+
+    /// Notes the edits to files that a deployer passes over, unless something else deploys them.
+    pub(crate) fn note_undeployed_edits(&mut self) {
+        let mut undeployed = std::mem::take(&mut self.cache.undeployed);
+        undeployed.retain(|path, _| {
+            !self.cache.loaded_paths.contains(path)
+                && !self.cache.consumers.contains_key(path)
+                && !self.is_excluded(path)
+                && !is_documentation(path)
+                && self.has_changed_data(path)
+        });
+        for (path, reason) in undeployed {
+            let problem = format!("is not deployed, because {reason}");
+            let message = format!("{} was not checked: it {problem}", self.display_name(&path));
+            self.add_note(&path, UNRENDERED_EDIT, message, "");
+            self.cache.unchecked.entry(path).or_insert(problem);
+        }
+    }
+}
+
+fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
+    units.iter().map(|unit| (&unit.apply.id, &**unit)).collect()
+}
+
+fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
+    unit.gaps.iter().any(|own| own.cause == gap.cause)
+}
+
+/// Two sources of a landscape can lead to the same unit.
+fn list_apply_units(units: &[Rc<LoadedUnit>]) -> Vec<ApplyUnit> {
+    let mut seen = HashSet::new();
+    let units = units.iter().map(|unit| &unit.apply);
+    units
+        .filter(|unit| {
+            seen.insert((
+                &unit.id,
+                unit.members
+                    .iter()
+                    .map(|member| &member.key)
+                    .collect::<Vec<_>>(),
+            ))
+        })
+        .cloned()
+        .collect()
+}
