@@ -15,6 +15,10 @@ pub(crate) const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
 pub(crate) const EXPORT_DIFFERS: &str = "input/export-differs";
 /// The code of a finding about a Shoot whose project cannot be told.
 pub(crate) const MISSING_NAMESPACE: &str = "input/missing-namespace";
+/// The code of a finding about a placeholder that is new, or that the result depends on.
+pub(crate) const PLACEHOLDER: &str = "input/placeholder";
+/// The code of a note about the other placeholders in a changed object. It is no gap.
+pub(crate) const UNCHANGED_PLACEHOLDER: &str = "input/unchanged-placeholder";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -41,6 +45,7 @@ pub(crate) enum CoverageGap {
     UnrenderedEdit,
     MissingProfile,
     UndeterminedValue,
+    Placeholder,
     ShootNotStored,
     UnknownStoredState,
     NoShoots,
@@ -61,6 +66,7 @@ impl CoverageGap {
             PARTIAL_FLEET => Some(Self::PartialFleet),
             UNDEPLOYED_EDIT | EXPORT_DIFFERS => Some(Self::UnknownStoredState),
             MISSING_NAMESPACE => Some(Self::UndeterminedValue),
+            PLACEHOLDER => Some(Self::Placeholder),
             _ => None,
         }
     }
@@ -70,9 +76,10 @@ impl CoverageGap {
             Self::UnreadFile | Self::UnreadDocument | Self::UnrenderedEdit => {
                 CoverageQuestion::EditsRendered
             }
-            Self::MissingProfile | Self::UndeterminedValue | Self::UnanalyzedField => {
-                CoverageQuestion::FieldsAnalyzed
-            }
+            Self::MissingProfile
+            | Self::UndeterminedValue
+            | Self::Placeholder
+            | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion => {
                 CoverageQuestion::FleetRead

@@ -12,6 +12,7 @@ pub(crate) mod forms;
 pub mod kustomize;
 mod offsets;
 pub mod pairing;
+pub(crate) mod placeholders;
 pub mod rejected_fields;
 mod selection;
 pub mod separators;
@@ -26,7 +27,9 @@ use std::sync::{Arc, OnceLock};
 use crate::analysis::landscape::kustomize::PatchEvidence;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::separators::MissingSeparator;
-use crate::analysis::landscape::templates::{find_marker, find_template, is_broken};
+use crate::analysis::landscape::templates::{
+    find_marker, find_template, is_broken, read_documents,
+};
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::base::config::Preview;
 use crate::base::finding::Subject;
@@ -348,7 +351,7 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
     let source = sources.get(input.file);
     let text = source.text();
     let mut documents = match input.fault {
-        None => yaml::read(text),
+        None => read_documents(source),
         Some(fault) => vec![YamlDocument::undecodable(text, fault)],
     };
     documents.shrink_to_fit();

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::object::{self, DocumentContent};
-use crate::base::source::Span;
+use crate::base::sort::StableSort as _;
+use crate::base::source::{Source, Span, Substitution};
 use crate::base::yaml::{self, YamlDocument};
 
 /// The template syntax found in a file.
@@ -18,6 +19,23 @@ pub struct UnrenderedTemplate {
     /// The number of further broken documents or, if none is broken, of further templated lines in
     /// Gardener objects.
     pub more: usize,
+}
+
+/// Parses a file whose values may be unquoted placeholders. The templates of other tools are left as
+/// they are if a directory search found them.
+pub(super) fn read_documents(source: &Source) -> Vec<YamlDocument<'_>> {
+    let text = source.text();
+    let is_known = |content: &DocumentContent<'_>| match content {
+        DocumentContent::Object(_) => true,
+        DocumentContent::Foreign(foreign) => {
+            !source.was_searched() && foreign.kind.is_some() && !content.may_be_ours()
+        }
+        DocumentContent::Unknown(_) | DocumentContent::List(_) => false,
+    };
+    yaml::read_with_placeholders(text, source.substitution, &|document| {
+        let contents = object::classify_document(&document.tree, text);
+        !contents.is_empty() && contents.iter().all(is_known)
+    })
 }
 
 /// Whether a document fails to parse as a mapping. Leading template directives can turn it into one
@@ -38,15 +56,43 @@ pub(super) fn is_structured(tree: &yaml::Tree<'_>, node: yaml::NodeId) -> bool {
 }
 
 pub(super) fn find_marker(text: &str, document: &YamlDocument<'_>) -> Option<yaml::TemplateMarker> {
-    let start = document.span.start as usize;
     let marker = yaml::template(text.get(document.span.range())?)?;
-    Some(yaml::TemplateMarker {
-        span: Span::new(
-            start + marker.span.start as usize,
-            start + marker.span.end as usize,
-        ),
+    Some(locate_marker(marker, document))
+}
+
+/// Makes the span of a marker relative to the file instead of its document.
+fn locate_marker(
+    marker: yaml::TemplateMarker,
+    document: &YamlDocument<'_>,
+) -> yaml::TemplateMarker {
+    let (start, range) = (document.span.start as usize, marker.span.range());
+    yaml::TemplateMarker {
+        span: Span::new(start + range.start, start + range.end),
         ..marker
-    })
+    }
+}
+
+/// Lists the first placeholder of each line that has one.
+fn list_markers(text: &str, document: &YamlDocument<'_>) -> Vec<yaml::TemplateMarker> {
+    let (tree, mut markers) = (&document.tree, Vec::new());
+    if tree.substitution >= Substitution::Expressions {
+        let expressions = yaml::templates(text.get(document.span.range()).unwrap_or_default());
+        markers.extend(expressions.map(|marker| locate_marker(marker, document)));
+    }
+    let ids = tree.ids();
+    let placeholders = ids.flat_map(|id| tree.locate_placeholders(id, text, tree.substitution));
+    markers.extend(placeholders.map(|placeholder| yaml::TemplateMarker {
+        engine: yaml::TemplateEngine::Shell,
+        span: Span::new(placeholder.range.start, placeholder.range.end),
+    }));
+    markers.stable_sort_by_key(|marker| marker.span.start);
+    let mut previous = None;
+    markers.retain(|marker| {
+        let start = marker.span.start as usize;
+        let previous = previous.replace(start);
+        previous.is_none_or(|previous| text[previous..start].contains('\n'))
+    });
+    markers
 }
 
 pub(super) fn find_template(
@@ -59,14 +105,14 @@ pub(super) fn find_template(
         return None;
     }
     // Fast path: most files contain no template syntax.
-    yaml::template(text)?;
-    let marked = |document: &YamlDocument<'_>, broken| {
-        find_marker(text, document).map(|marker| UnrenderedTemplate {
-            marker,
-            document: document.index,
-            broken,
-            more: 0,
-        })
+    if yaml::template(text).is_none() && !yaml::may_have_markers(text) {
+        return None;
+    }
+    let marked = |marker, document: &YamlDocument<'_>, broken| UnrenderedTemplate {
+        marker,
+        document: document.index,
+        broken,
+        more: 0,
     };
     let own = || {
         documents
@@ -75,16 +121,17 @@ pub(super) fn find_template(
     };
     let mut broken = own()
         .filter(|document| is_broken(document))
-        .filter_map(|document| marked(document, true));
+        .filter_map(|document| Some(marked(find_marker(text, document)?, document, true)));
     if let Some(first) = broken.next() {
         let more = broken.count();
         return Some(UnrenderedTemplate { more, ..first });
     }
-    let in_objects = || own().filter(|document| may_be_gardener_object(document, text));
-    let lines = in_objects().filter_map(|document| text.get(document.span.range()));
-    let lines: usize = lines.map(|text| yaml::templates(text).count()).sum();
-    let first = in_objects().find_map(|document| marked(document, false))?;
-    let more = lines.saturating_sub(1);
+    let objects = own().filter(|document| may_be_gardener_object(document, text));
+    let mut lines = objects.flat_map(|document| {
+        let markers = list_markers(text, document).into_iter();
+        markers.map(move |marker| marked(marker, document, false))
+    });
+    let (first, more) = (lines.next()?, lines.count());
     Some(UnrenderedTemplate { more, ..first })
 }
 

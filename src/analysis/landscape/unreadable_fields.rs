@@ -3,10 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::landscape::placeholders::is_always_invalid;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path, PathStep};
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument, template};
+use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
 use crate::gardener::merge::DroppedVersions;
 
 /// The unreadable fields of an object.
@@ -49,7 +51,10 @@ impl UnreadableFields {
             .filter(|problem| problem.kind.rejects());
         let mut problems: Vec<u32> = rejecting.map(|problem| problem.span.start).collect();
         problems.sort_unstable();
+        let kind = document.tree.get(object, "kind");
+        let kind = kind.map(|entry| document.tree.value(entry.value));
         let mut walk = UnreadableFieldFinder {
+            is_shoot: kind == Some(NodeValue::String(ObjectKind::Shoot.as_str())),
             tree: &document.tree,
             problems,
             templated,
@@ -205,6 +210,7 @@ struct UnreadableFieldFinder<'a> {
     /// The sorted offsets of the syntax errors that kubectl rejects.
     problems: Vec<u32>,
     templated: bool,
+    is_shoot: bool,
     values: Vec<FieldPath>,
     open: BTreeSet<FieldPath>,
 }
@@ -217,7 +223,10 @@ impl UnreadableFieldFinder<'_> {
         let before = self.problems_between(from, span.start) > 0;
         let unread = match tree.value(id) {
             NodeValue::Invalid => true,
-            NodeValue::String(text) if self.templated && template(text).is_some() => true,
+            // A value that is invalid in any case is validated as it is written.
+            NodeValue::String(text) if self.templated && tree.is_unknown_text(text) => {
+                !(self.is_shoot && is_always_invalid(&path.into(), text))
+            }
             NodeValue::Sequence | NodeValue::Mapping => self.visit_children(target, path),
             // A syntax error directly after a scalar probably truncated it.
             _ => self.problems_between(span.start, span.end.max(span.start) + 1) > 0,
@@ -278,7 +287,7 @@ mod tests {
             &documents[0],
             documents[0].tree.root().unwrap(),
             &[],
-            template(text).is_some(),
+            crate::base::yaml::template(text).is_some(),
         )
     }
 

@@ -9,7 +9,7 @@ use crate::base::model::quantity::{Quantity, QuantityError};
 use crate::base::model::schema::{Shape, Type};
 use crate::base::model::time::{Time, TimeError};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree, template};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// A value that strict decoding rejects.
 #[derive(Clone, Debug, PartialEq)]
@@ -179,7 +179,7 @@ impl ShapeChecker<'_> {
         };
         // The type of a templated or encrypted value is unknown until it is substituted.
         if let Some(kind) = kind
-            && !matches!(value, NodeValue::String(text) if template(text).is_some())
+            && !matches!(value, NodeValue::String(text) if self.tree.is_unknown_text(text))
         {
             self.problem(kind, node, key, self.tree.span(node), path);
         }

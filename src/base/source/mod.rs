@@ -2,6 +2,7 @@
 
 mod line_origins;
 mod revisions;
+mod substitution;
 pub(crate) mod units;
 
 use std::cmp::Reverse;
@@ -14,6 +15,7 @@ use crate::base::release::GardenerRelease;
 
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
+pub(crate) use substitution::Substitution;
 
 /// A half-open byte range in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -139,6 +141,7 @@ pub struct Source {
     pub(crate) embedding: Option<Embedding>,
     /// The file may hold secrets, so excerpts show only the values that they point to.
     pub(crate) is_confidential: bool,
+    pub(crate) substitution: Substitution,
     stored: Option<Arc<StoredText>>,
     /// The objects in this file for which another file stands in, so that each counts once.
     superseded: Option<Arc<HashSet<OwnedObjectKey>>>,
@@ -204,6 +207,7 @@ impl Source {
             path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
             embedding: Some(embedding),
             is_confidential: false,
+            substitution: self.substitution.max(Substitution::default()),
             ..self.with_text(text)
         }
     }
@@ -336,6 +340,7 @@ impl Source {
             rendered_from: self.rendered_from.clone(),
             embedding: self.embedding,
             is_confidential: self.is_confidential,
+            substitution: self.substitution,
             release: self.release,
             stored: self.stored.clone(),
             superseded: self.superseded.clone(),

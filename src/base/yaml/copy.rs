@@ -37,6 +37,7 @@ impl Tree<'_> {
             original: self,
             copy: Tree::with_capacity(text, span.len(), self.json),
         };
+        copier.copy.substitution = self.substitution;
         copier.copy.root = copier.copy_value(Some(root), span, edits, 0);
         copier.copy
     }

@@ -58,11 +58,17 @@ const ENCRYPTED: &str = "ENC[AES256_GCM,";
 
 fn encrypted_value(line: &str) -> Option<(TemplateEngine, usize, usize)> {
     let start = line.find(ENCRYPTED)?;
-    Some((
-        TemplateEngine::Shell,
-        start,
-        start + line[start..].find(']')? + 1,
-    ))
+    let length = match_encrypted_value(&line[start..])?;
+    Some((TemplateEngine::Shell, start, start + length))
+}
+
+/// Returns the length of the encrypted value that `rest` starts with.
+pub(super) fn match_encrypted_value(rest: &str) -> Option<usize> {
+    let data = rest.strip_prefix(ENCRYPTED)?;
+    let end = data
+        .find(['[', ']'])
+        .filter(|end| data[*end..].starts_with(']'))?;
+    Some(ENCRYPTED.len() + end + 1)
 }
 
 /// Finds an upper-case `$NAME` that makes up a whole value. Within longer text, such as a script, it
@@ -96,7 +102,7 @@ pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
     lines.into_iter().flatten().filter_map(move |line| {
         let begin = start;
         start += line.len();
-        let code = &line[..comment_start(line)];
+        let code = strip_comment(line);
         let (engine, from, to) = find_marker(code)
             .or_else(|| bare_variable(code))
             .or_else(|| encrypted_value(code))?;
@@ -105,6 +111,11 @@ pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
             span: Span::new(begin + from, begin + to),
         })
     })
+}
+
+/// Returns a line without its comment.
+pub(super) fn strip_comment(line: &str) -> &str {
+    &line[..comment_start(line)]
 }
 
 /// The beginning of a line's comment. Quotes count where a value may begin, so that an apostrophe
@@ -133,33 +144,38 @@ fn comment_start(line: &str) -> usize {
 
 fn find_marker(line: &str) -> Option<(TemplateEngine, usize, usize)> {
     memchr::memchr3_iter(b'{', b'$', b'<', line.as_bytes()).find_map(|offset| {
-        let rest = &line[offset..];
-        let (engine, close) = match rest.as_bytes() {
-            [b'{', b'{', ..] => (TemplateEngine::Go, "}}"),
-            [b'{', b'%', ..] => (TemplateEngine::Jinja, "%}"),
-            [b'$', b'{', ..] => (TemplateEngine::Shell, "}"),
-            [b'<', b'%', ..] => (TemplateEngine::Erb, "%>"),
-            _ => return None,
-        };
-        // A longer action is unlikely to be a typo.
-        let cut = (2..=LONGEST.min(rest.len()))
-            .rev()
-            .find(|cut| rest.is_char_boundary(*cut))?;
-        let inner = &rest[2..cut];
-        let end = inner.find(close);
-        let action = match engine {
-            TemplateEngine::Go => go_action(&inner[..end.unwrap_or(inner.len())], end.is_some()),
-            TemplateEngine::Shell => {
-                inner.starts_with(|first: char| {
-                    first.is_ascii_alphabetic() || matches!(first, '_' | '{')
-                }) && end.is_some()
-            }
-            TemplateEngine::Jinja | TemplateEngine::Erb => true,
-        };
-        // An action may go on in the next line.
-        let length = end.map_or(rest.trim_end().len(), |end| 2 + end + close.len());
-        action.then_some((engine, offset, offset + length))
+        let (engine, length) = match_expression(&line[offset..])?;
+        Some((engine, offset, offset + length))
     })
+}
+
+/// Returns the engine and the length of the expression that the `rest` of a line starts with.
+pub(super) fn match_expression(rest: &str) -> Option<(TemplateEngine, usize)> {
+    let (engine, close) = match rest.as_bytes() {
+        [b'{', b'{', ..] => (TemplateEngine::Go, "}}"),
+        [b'{', b'%', ..] => (TemplateEngine::Jinja, "%}"),
+        [b'$', b'{', ..] => (TemplateEngine::Shell, "}"),
+        [b'<', b'%', ..] => (TemplateEngine::Erb, "%>"),
+        _ => return None,
+    };
+    // A longer action is unlikely to be a typo.
+    let cut = (2..=LONGEST.min(rest.len()))
+        .rev()
+        .find(|cut| rest.is_char_boundary(*cut))?;
+    let inner = &rest[2..cut];
+    let end = inner.find(close);
+    let action = match engine {
+        TemplateEngine::Go => go_action(&inner[..end.unwrap_or(inner.len())], end.is_some()),
+        TemplateEngine::Shell => {
+            inner.starts_with(|first: char| {
+                first.is_ascii_alphabetic() || matches!(first, '_' | '{')
+            }) && end.is_some()
+        }
+        TemplateEngine::Jinja | TemplateEngine::Erb => true,
+    };
+    // An action may go on in the next line.
+    let length = || end.map_or(rest.trim_end().len(), |end| 2 + end + close.len());
+    action.then(|| (engine, length()))
 }
 
 /// Whether the inside of double braces reads like an action and not like a flow map.
@@ -176,11 +192,15 @@ fn go_action(inner: &str, closed: bool) -> bool {
     begins && (closed || command.starts_with(['.', '$'])) && !reads_like_map(command)
 }
 
-/// Whether there is a colon before a blank, a comma or a brace outside of quotes.
+/// Whether there is a colon before a blank, a comma or a brace outside of quotes and parentheses.
 fn reads_like_map(command: &str) -> bool {
     let mut characters = outside_quotes(command).peekable();
+    let mut depth = 0_usize;
     while let Some(character) = characters.next() {
+        depth =
+            (depth + usize::from(character == '(')).saturating_sub(usize::from(character == ')'));
         let map = match character {
+            _ if depth > 0 => false,
             '{' | '}' | ',' => true,
             ':' => characters.peek().is_none_or(|next| *next == ' '),
             _ => false,

@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use super::resolve::may_be_typed;
 use crate::base::short_strings::bytes_equal;
-use crate::base::source::Span;
+use crate::base::source::{Span, Substitution};
 
 /// A node of one [`Tree`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -262,6 +262,8 @@ pub struct Tree<'s> {
     pub(crate) root: Option<NodeId>,
     /// Read as JSON: numbers keep their text, and no plain scalar is typed by YAML's rules.
     pub(crate) json: bool,
+    /// Which placeholders stand for unknown values.
+    pub(crate) substitution: Substitution,
     side_tables: Option<Box<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
@@ -293,6 +295,39 @@ impl<'s> Tree<'s> {
             pairs: Vec::with_capacity(bytes / 16 + 2),
             ranges: Vec::with_capacity(bytes / 40 + 2),
             ..Self::default()
+        }
+    }
+
+    /// Moves the tree to a text that differs only inside the scalars for which `differs` is true.
+    pub(super) fn with_text<'t>(
+        mut self,
+        text: &'t str,
+        differs: &dyn Fn(Span) -> bool,
+    ) -> Tree<'t> {
+        for node in &self.nodes {
+            if node.content.kind_code() == PackedContent::OWNED
+                && let Some(own) = self.owned_scalars.get_mut(node.content.number() as usize)
+                && differs(Span {
+                    start: node.start,
+                    end: own.end,
+                })
+            {
+                own.text = None;
+            }
+        }
+        Tree {
+            text,
+            nodes: self.nodes,
+            items: self.items,
+            pairs: self.pairs,
+            ranges: self.ranges,
+            owned_scalars: self.owned_scalars,
+            aliases: self.aliases,
+            root: self.root,
+            json: self.json,
+            substitution: self.substitution,
+            side_tables: self.side_tables,
+            null_items: self.null_items,
         }
     }
 

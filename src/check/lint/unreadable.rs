@@ -22,10 +22,12 @@ pub(super) struct UnreadableParts<'a> {
     pub item: &'a DecodedObject<'a>,
 }
 
+/// Warns about a field in every Kubernetes version.
+const DEPRECATED_SETTING: &str = "shoot/deprecated-setting";
 /// The rules that report a field which a Kubernetes version forbids, whatever its value.
 const PRESENCE_RULES: [&str; 4] = [
     "shoot/unavailable-in-version",
-    "shoot/deprecated-setting",
+    DEPRECATED_SETTING,
     "shoot/upgrade-blocker",
     "shoot/retired-profile-name",
 ];
@@ -36,7 +38,8 @@ pub(super) fn is_about_presence(finding: &Finding, item: &DecodedObject<'_>) -> 
     PRESENCE_RULES.contains(&finding.rule)
         && !item.unread.is_empty()
         && item.document.readable()
-        && !item.unread.hides(&"spec.kubernetes.version".into())
+        && (finding.rule == DEPRECATED_SETTING
+            || !item.unread.hides(&"spec.kubernetes.version".into()))
 }
 
 impl UnreadableParts<'_> {

@@ -5,13 +5,15 @@ use std::collections::HashSet;
 use super::base_findings::mark_existing;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::PLACEHOLDER;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::is_rejection;
-use crate::check::lint::LintOutcome;
+use crate::check::lint::{LintOutcome, SkippedDocument};
 use crate::check::rules::change::removed_in_use;
+use crate::check::rules::yaml::unrendered_template;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{
@@ -48,6 +50,7 @@ impl LintComparison {
         let LintOutcome {
             mut findings,
             summary,
+            skipped,
             ..
         } = outcome;
         let total = findings.len();
@@ -55,7 +58,8 @@ impl LintComparison {
             .retain(|finding| finding.severity >= deny || !unchanged.contains(&finding.place.file));
         let mut result = Self {
             unlisted: total - findings.len(),
-            objects: summary.documents - summary.skipped,
+            objects: (summary.documents - summary.skipped)
+                .saturating_sub(count_unread_templates(changed, &skipped)),
             ..Self::default()
         };
         if findings.is_empty() {
@@ -173,6 +177,11 @@ impl LintComparison {
         }
         self.warnings
             .retain(|finding| !noted.contains(&(finding.rule, finding.place)));
+        let noted = diff.notes.iter().filter(|note| note.rule == PLACEHOLDER);
+        let noted: HashSet<_> = noted.map(|note| note.place.file).collect();
+        self.warnings.retain(|finding| {
+            finding.rule != unrendered_template::RULE.name || !noted.contains(&finding.place.file)
+        });
         drop_follow_up_errors(&mut self.errors, &diff.refused);
         drop_errors_after_rejected_removal(&mut self.errors, diff);
         drop_inherited_errors(&mut self.errors, &diff.refused);
@@ -191,6 +200,19 @@ impl LintComparison {
         }
         self.existing.append(&mut existing);
     }
+}
+
+/// Counts the documents that were not linted because they are templates, unless they are `skipped`.
+fn count_unread_templates(files: &[ParsedFile<'_>], skipped: &[SkippedDocument]) -> usize {
+    let skipped: HashSet<_> = skipped.iter().map(|one| (one.file, one.document)).collect();
+    let count = |file: &ParsedFile<'_>| {
+        let documents = file.documents.iter();
+        let unread = documents.filter(|document| file.is_broken_template(document));
+        unread
+            .filter(|document| !skipped.contains(&(file.file, document.index)))
+            .count()
+    };
+    files.iter().map(count).sum()
 }
 
 /// Drops the errors that untouched NamespacedCloudProfiles would have if a rejected removal from

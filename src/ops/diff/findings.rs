@@ -68,7 +68,7 @@ pub(super) fn predict_apply<'a>(
     extent: ComparisonExtent,
 ) -> ApplyPrediction<'a> {
     let store = Store::new(sources, settings).with_projects(&[new, context]);
-    let is_incomplete = new.hides_objects || context.hides_objects;
+    let is_incomplete = new.hides_profiles() || context.hides_profiles();
     let mut simulation = match extent {
         ComparisonExtent::Deployment => simulate_changes(store, changes, exports, is_incomplete),
         ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),

@@ -122,7 +122,7 @@ pub(super) fn sort_missing_profiles<'a>(
             finding.help = Some(help.to_owned());
         }
     }
-    if !after.input.hides_objects && !after.context.hides_objects {
+    if !after.input.hides_profiles() && !after.context.hides_profiles() {
         return;
     }
     let reported: HashSet<_> = unchecked.iter().map(finding_key).collect();

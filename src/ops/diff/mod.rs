@@ -18,6 +18,7 @@ mod node_planner;
 mod nodes;
 mod objects;
 mod open_questions;
+mod placeholders;
 mod question;
 mod recreated;
 mod rendering;
@@ -56,11 +57,13 @@ pub(crate) use repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
 use findings::ComparisonExtent;
 use missing_profiles::sort_missing_profiles;
 use objects::{ComparedRevisions, ObjectPair, pair_objects};
+use placeholders::PlaceholderReview;
 use recreated::RecreatedShoots;
 use shadows::RevisionFiles;
 use shoots::ReferencedProfiles;
 use stored_coverage::InputGaps;
 use unreadable::UnreadableDocuments;
+use unreadable_values::find_unreadable_values;
 
 /// The parsed files of two revisions.
 #[derive(Debug)]
@@ -285,7 +288,7 @@ fn analyze_pairs<T>(
     let shadowed =
         shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
     findings.extend(shadowed);
-    let (rejected, unknown, notes) = findings::partition_findings(findings);
+    let (mut rejected, unknown, notes) = findings::partition_findings(findings);
     let mut gaps = InputGaps { unknown, notes };
     let mut open = open_questions::find_unpaired_objects(paired.ambiguous, is_selected);
     let has_objects = pairs.iter().any(|pair| pair.is_selected)
@@ -313,13 +316,25 @@ fn analyze_pairs<T>(
     let [_, after] = &compared.snapshots;
     sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
     open.extend(open_questions::find_open_questions(pairs, &compared));
+    let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
     let explained: &[Finding] = match extent {
-        ComparisonExtent::Deployment => &[],
-        ComparisonExtent::Change => &rejected,
+        ComparisonExtent::Deployment => {
+            open.extend(find_unreadable_values(pairs, &compared, &[], None));
+            &[]
+        }
+        ComparisonExtent::Change => {
+            let mut review = PlaceholderReview::new(&recreated, &exports);
+            review.report_literal_placeholders(pairs, &mut rejected, &mut gaps.notes);
+            open.extend(find_unreadable_values(
+                pairs,
+                &compared,
+                &rejected,
+                Some(&mut review),
+            ));
+            review.report_unknown_values(pairs, &rejected, &mut gaps);
+            &rejected
+        }
     };
-    open.extend(unreadable_values::find_unreadable_values(
-        pairs, &compared, explained,
-    ));
     let jobs = compared.prepare_comparisons(pairs);
     let matchers = objects::build_matchers(&jobs);
     let shoot_profiles = compared.shoot_profiles(pairs);
@@ -332,7 +347,6 @@ fn analyze_pairs<T>(
         [0, 1].map(|i| ReferencedProfiles::new(profiles[i], &matchers[i], now))
     });
     let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
-    let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
     let nodes = NodePlan::new(
         &recreated.exclude_from(pairs),
         &compared,

@@ -34,6 +34,11 @@ impl<'a> RecreatedShoots<'a> {
         Self(edited.collect())
     }
 
+    /// The old manifest of an edited create-only Shoot.
+    pub(super) fn previous(&self, new: &'a DecodedObject<'a>) -> Option<&'a DecodedObject<'a>> {
+        self.0.get(&new.object_id()).copied()
+    }
+
     /// The pairs whose change reaches a cluster by being applied.
     pub(super) fn exclude_from(&self, pairs: &[ObjectPair<'a>]) -> Vec<ObjectPair<'a>> {
         let is_recreated = |new: &DecodedObject<'a>| self.0.contains_key(&new.object_id());

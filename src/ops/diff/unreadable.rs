@@ -1,7 +1,7 @@
 //! Excludes unreadable documents, and the objects they may contain, from the comparison. If a
 //! document only lacks a separator or has a misspelled kind, the rest of it is still compared.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Finding, Severity};
@@ -11,7 +11,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
-use crate::check::rules::yaml::IGNORED_CONTENT;
+use crate::check::rules::yaml::{IGNORED_CONTENT, unrendered_template};
 use crate::ops::diff::Revisions;
 
 /// The documents that are left out of a comparison.
@@ -26,8 +26,10 @@ pub(super) struct UnreadableDocuments {
 impl UnreadableDocuments {
     pub(super) fn remove_from(revisions: &mut Revisions<'_>) -> Self {
         let unchanged = unchanged_documents(&revisions.old, &revisions.new);
-        let with_users = possible_user_documents(&revisions.new, &revisions.context, &unchanged);
-        let findings = explain_unreadable(revisions.sources, &revisions.texts());
+        let mut with_users =
+            possible_user_documents(&revisions.new, &revisions.context, &unchanged);
+        let mut findings = explain_unreadable(revisions.sources, &revisions.texts());
+        report_templates_once(revisions, &unchanged, &mut findings, &mut with_users);
         remove_unreadable(&mut revisions.context, &unchanged);
         Self {
             old: remove_unreadable(&mut revisions.old, &unchanged),
@@ -46,6 +48,36 @@ impl UnreadableDocuments {
         });
         self.findings
     }
+}
+
+/// A template has one finding, which stands for all its documents in both revisions.
+fn report_templates_once(
+    revisions: &Revisions<'_>,
+    unchanged: &BTreeSet<(FileId, usize)>,
+    findings: &mut Vec<Finding>,
+    with_users: &mut BTreeMap<(FileId, usize), bool>,
+) {
+    let is_template =
+        |file: &&ParsedFile<'_>| file.template.is_some_and(|template| template.broken);
+    let is_edited = |file: &ParsedFile<'_>| {
+        let mut documents = unreadable_documents(file);
+        documents.any(|document| !unchanged.contains(&(file.file, document.index)))
+    };
+    let old = revisions.old.iter().filter(is_template);
+    let mut old: HashMap<_, _> = old.map(|file| (file.source.path(), file)).collect();
+    let mut superseded = HashSet::new();
+    for file in revisions.new.iter().filter(is_template) {
+        let previous = old
+            .remove(file.source.path())
+            .filter(|old| old.file != file.file);
+        superseded.extend(previous.map(|old| old.file));
+        if is_edited(file) || previous.is_some_and(is_edited) {
+            with_users.retain(|(id, _), _| *id != file.file);
+        }
+    }
+    findings.retain(|finding| {
+        finding.rule != unrendered_template::RULE.name || !superseded.contains(&finding.place.file)
+    });
 }
 
 /// The objects that unreadable documents may contain.

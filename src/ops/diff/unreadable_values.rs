@@ -11,17 +11,19 @@ use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::path::FieldPath;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
+use crate::ops::diff::placeholders::PlaceholderReview;
 use crate::ops::diff::question::{OpenQuestion, OpenReason};
 
 /// An object and the path of an unreadable value.
 type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);
 
 /// Returns one open question for each changed object that depends on unreadable values. A value
-/// that one of `errors` rejects needs none.
+/// that one of `errors` rejects needs none, and neither does a placeholder that is left to `review`.
 pub(super) fn find_unreadable_values<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
     errors: &[Finding],
+    mut review: Option<&mut PlaceholderReview<'_, 'a>>,
 ) -> Vec<OpenQuestion> {
     let [before, after] = &revisions.snapshots;
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
@@ -47,6 +49,7 @@ pub(super) fn find_unreadable_values<'a>(
             _ => RequiredFields::default(),
         };
         let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &required);
+        let mut users = Vec::new();
         if matches!(item.body, ObjectSpec::Shoot(_)) {
             let is_validated = match (pair.old, pair.new) {
                 (Some(old), Some(new)) => required_fields::needs_revalidation(old, new),
@@ -68,17 +71,24 @@ pub(super) fn find_unreadable_values<'a>(
                 Some((parent, path?))
             }));
             if let Some(old) = pair.old {
-                values.extend(after.unreadable_users(item, &required));
+                users.extend(after.unreadable_users(item, &required));
                 let former_users = before.unreadable_users(old, &required).into_iter();
-                values.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
+                users.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
             }
         }
+        if let Some(review) = review.as_deref_mut() {
+            leave_placeholders_to(review, pair, &mut values);
+        }
+        values.append(&mut users);
         let mut seen: HashSet<(ObjectId<'a>, FieldPath)> = HashSet::new();
         values.retain(|(item, path)| seen.insert((item.object_id(), path.clone())));
         values.retain(|(item, path)| {
             !rejected.contains(&(item.subject_id(), item.object.prefix.clone().join(path)))
         });
         if !values.is_empty() {
+            if let Some(review) = review.as_deref_mut() {
+                review.add_failure(item);
+            }
             let name = |(owner, path): &UnreadableValue<'a>| {
                 let value = required_fields::field_label(owner, path);
                 if owner.object_id() == item.object_id() {
@@ -99,6 +109,34 @@ pub(super) fn find_unreadable_values<'a>(
         }
     }
     questions
+}
+
+/// Removes the placeholders that do not make the result unknown: those that the change leaves alone,
+/// and those of an object that does not exist yet.
+fn leave_placeholders_to<'a>(
+    review: &mut PlaceholderReview<'_, 'a>,
+    pair: &ObjectPair<'a>,
+    values: &mut Vec<UnreadableValue<'a>>,
+) {
+    let Some(new) = pair.new.filter(|_| !values.is_empty()) else {
+        return;
+    };
+    let is_changed = pair.old.is_none_or(|old| {
+        required_fields::changed_unreadable_field(new, Some(old)).is_some()
+            || required_fields::changed_unreadable_field(old, Some(new)).is_some()
+    });
+    let may_harm = is_changed && review.may_exist(pair);
+    values.retain(|(owner, _)| {
+        let is_own =
+            std::ptr::eq(*owner, new) || pair.old.is_some_and(|old| std::ptr::eq(*owner, old));
+        if is_own && may_harm || !owner.lacks_only_placeholders() {
+            return true;
+        }
+        if !matches!(owner.body, ObjectSpec::Shoot(_)) {
+            review.add_profile(new, owner);
+        }
+        false
+    });
 }
 
 /// Whether all unreadable values stand for what the controller of a ManagedCloudProfile adds.

@@ -104,9 +104,19 @@ const CODES: &[CodeDescription] = &[
         "Read the Shoots of all namespaces, or add `shoots` to `check.allow-missing` in .cpcap.yaml.",
     ),
     row(
+        "input/placeholder",
+        "The change adds a placeholder, or depends on one.",
+        "Write the value, or give it one in the `variables` of a landscape in .cpcap.yaml.",
+    ),
+    row(
         "input/shoot-not-stored",
         "A changed Shoot is not among the stored ones.",
         "Check its name and namespace, and that the export is complete.",
+    ),
+    row(
+        "input/unchanged-placeholder",
+        "A changed object has placeholders that the change does not depend on.",
+        "To check them too, give them values in the `variables` of a landscape in .cpcap.yaml.",
     ),
     row(
         "input/undeployed-edit",

@@ -126,7 +126,8 @@ impl ManifestLoader<'_> {
                     "{relation} {}, which has Gardener objects that cpcap cannot render",
                     self.display_name(template)
                 );
-                let help = "commit the rendered manifests so that they are checked";
+                let help =
+                    "render both revisions with your own tool, and use `cpcap check --rendered`";
                 self.add_gap(path, &problem, help, true);
             }
         }

@@ -20,7 +20,7 @@ mod too_deep;
 mod unclosed;
 mod unknown_anchor;
 mod unportable_syntax;
-mod unrendered_template;
+pub(crate) mod unrendered_template;
 
 pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
 pub(crate) use syntax_error::parse_failure;

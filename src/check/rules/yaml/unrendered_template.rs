@@ -1,7 +1,7 @@
 use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
+use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
-use crate::base::yaml::TemplateEngine;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
@@ -29,41 +29,28 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 .help(help),
         );
     }
-    let render = match engine {
-        TemplateEngine::Go => {
-            "lint the rendered template, for example with `helm template … | cpcap lint -`"
-        }
-        TemplateEngine::Shell => {
-            "lint the result of the substitution, for example with `envsubst < FILE | cpcap lint \
-             -`"
-        }
-        TemplateEngine::Jinja | TemplateEngine::Erb => {
-            "lint the rendered template; cpcap reads standard input: `… | cpcap lint -`"
-        }
-    };
-    let (severity, message) = if template.broken {
+    let (severity, message, help) = if template.broken {
         let message = format!(
             "this is {engine}, which is not YAML until you render it: cpcap did not check this \
              document{}",
             describe_other_markers(template.more, "document")
         );
-        (Severity::Error, message)
+        let help = "render it with your own tool, and pass the result to `cpcap check --rendered` or \
+                    `cpcap lint -`. To skip it, add it to `exclude` in .cpcap.yaml";
+        (Severity::Error, message, help)
     } else {
         let message = format!(
-            "this is {engine} that was not rendered, so kubectl would send the marker as literal \
-             text. cpcap did not check this value{}",
+            "kubectl sends this placeholder as text unless something replaces it. cpcap did not \
+             check this value{}",
             describe_other_markers(template.more, "line")
         );
-        (Severity::Warning, message)
+        (Severity::Warning, message, PLACEHOLDER_HELP)
     };
     reporter.report(
         FindingBuilder::new(template.marker.span, "", message)
             .severity(severity)
             .value(marker.lines().next().unwrap_or_default())
-            .help(format!(
-                "{render}. To skip templates, list them under `exclude:` in .cpcap.yaml. To \
-                 apply `exclude` to files named on the command line, pass `--skip-unrelated`"
-            )),
+            .help(help),
     );
 }
 

@@ -78,6 +78,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         CoverageGap::AmbiguousObject
         | CoverageGap::MissingProfile
         | CoverageGap::UndeterminedValue
+        | CoverageGap::Placeholder
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
@@ -97,6 +98,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UndeterminedValue => {
             format!("the result for {subject} depends on values that cannot be determined")
         }
+        CoverageGap::Placeholder => format!("the result for {subject} depends on placeholders"),
         CoverageGap::ShootNotStored => format!("the stored objects do not include {subject}"),
         CoverageGap::UnknownStoredState => {
             format!("the result for {subject} depends on the live objects")

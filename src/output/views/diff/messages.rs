@@ -4,6 +4,7 @@ use std::fmt::Display;
 
 use crate::analysis::impact::{AffectedPool, Change};
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
 use crate::analysis::messages::{self, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
@@ -51,9 +52,17 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
             count_users(if *by_pools { "worker pool" } else { "Shoot" }),
         ),
         OpenReason::Unreadable(values) => format!(
-            "{subject} ({places}): the result depends on {} ({users}), which cannot be determined. Fix \
-             or render the file, or exclude it",
+            "{subject} ({places}): the result depends on {} ({users}), which cannot be determined. {}",
             name_list(values, "value", false),
+            if question
+                .users
+                .iter()
+                .any(|place| has_placeholder(sources.get(place.file), place.span))
+            {
+                format!("To check it, {PLACEHOLDER_HELP}")
+            } else {
+                "Fix or render the file, or exclude it".to_owned()
+            },
         ),
         OpenReason::Reference => format!(
             "{subject} is defined at {places}, so the reference in {} is ambiguous ({users}). {}",
