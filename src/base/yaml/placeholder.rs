@@ -34,6 +34,7 @@ pub(crate) struct Placeholder {
     pub level: Substitution,
 }
 
+#[cfg(test)]
 impl Placeholder {
     /// The name under which the `variables` setting defines it.
     pub(crate) fn name<'t>(&self, text: &'t str) -> &'t str {
