@@ -18,7 +18,7 @@ pub(crate) const MISSING_NAMESPACE: &str = "input/missing-namespace";
 /// The code of a finding about a placeholder that is new, or that the result depends on.
 pub(crate) const PLACEHOLDER: &str = "input/placeholder";
 /// The code of a note about the other placeholders in a changed object. It is no gap.
-pub(crate) const UNCHANGED_PLACEHOLDER: &str = "input/unchanged-placeholder";
+pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]

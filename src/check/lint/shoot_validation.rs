@@ -1,5 +1,6 @@
 //! Converts the violations of a Shoot into findings, and merges them with its other errors.
 
+use super::relative_path;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Deployment;
 use crate::base::finding::{Finding, Origin, Severity, Stage};
@@ -43,12 +44,14 @@ pub(super) fn add_violations(
         };
     }
     // The server returns warnings only for a Shoot that passes static validation.
-    let is_invalid = !view.judged.mutation.is_empty()
+    // An error about an unknown value is dropped later.
+    let is_certain = |finding: &&Finding| !item.unread.hides(&relative_path(&finding.field, item));
+    let is_invalid = item.unread.is_empty() && !view.judged.mutation.is_empty()
         || outcome
             .violations
             .iter()
             .any(|violation| violation.phase == ValidationPhase::Static)
-        || findings.iter().any(|finding| {
+        || findings.iter().filter(is_certain).any(|finding| {
             finding.error_type.is_some() && finding.stage == Some(Stage::Validation)
         });
     let start = findings.len();

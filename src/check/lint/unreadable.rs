@@ -4,6 +4,7 @@ use super::relative_path;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::analysis::uses::required_fields::unreadable_reference;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
@@ -22,6 +23,8 @@ pub(super) struct UnreadableParts<'a> {
     pub item: &'a DecodedObject<'a>,
 }
 
+/// Depends only on the reference to the profile.
+const UNKNOWN_PROFILE: &str = "shoot/unknown-profile";
 /// Warns about a field in every Kubernetes version.
 const DEPRECATED_SETTING: &str = "shoot/deprecated-setting";
 /// The rules that report a field which a Kubernetes version forbids, whatever its value.
@@ -79,6 +82,9 @@ impl UnreadableParts<'_> {
             return true;
         }
         let path = relative_path(&finding.field, self.item);
+        if finding.rule == UNKNOWN_PROFILE && self.item.document.readable() {
+            return unreadable_reference(self.item).is_none();
+        }
         // Map a path in the merged result back to the specs that it comes from.
         let path = match path.after(["status", "cloudProfileSpec"]) {
             Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),

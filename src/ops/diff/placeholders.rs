@@ -31,6 +31,12 @@ const fn group(fields: &'static [&'static str]) -> FieldGroup {
     FieldGroup { fields, reads: &[] }
 }
 
+/// The fields that decide how many nodes an edit reaches.
+const POOL_SIZE: &[&str] = &[
+    "spec.provider.workers.maximum",
+    "spec.provider.workers.minimum",
+];
+
 /// An edit to any other field may depend on every placeholder outside these groups.
 const GROUPS: [FieldGroup; 9] = [
     group(&["metadata"]),
@@ -50,7 +56,10 @@ const GROUPS: [FieldGroup; 9] = [
     group(&["spec.provider.workers.annotations"]),
     group(&["spec.provider.workers.labels"]),
     group(&["spec.provider.workers.taints"]),
-    group(&["spec.hibernation"]),
+    FieldGroup {
+        fields: &["spec.hibernation"],
+        reads: POOL_SIZE,
+    },
     group(&["spec.maintenance.timeWindow"]),
     group(&["spec.monitoring"]),
     FieldGroup {
@@ -351,6 +360,6 @@ fn find_group(field: &str) -> Option<usize> {
 
 /// Whether the validity of an edit to a group of a Shoot may depend on the value of `field`.
 fn depends_on(group: Option<usize>, field: &str) -> bool {
-    find_group(field) == group
-        || group.is_some_and(|group| is_within_any(field, GROUPS[group].reads))
+    let reads = group.map_or(POOL_SIZE, |group| GROUPS[group].reads);
+    find_group(field) == group || is_within_any(field, reads)
 }

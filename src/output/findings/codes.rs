@@ -59,6 +59,11 @@ const CODES: &[CodeDescription] = &[
         "They were not checked together with this change. Merge or rebase to include them.",
     ),
     row(
+        "check/unchanged-placeholder",
+        "A changed object has placeholders that the change does not depend on.",
+        "To check them too, give them values in the `variables` of a landscape in .cpcap.yaml.",
+    ),
+    row(
         "check/unknown",
         "The result of the change cannot be determined.",
         "Supply the profiles, Shoots or values that the message names.",
@@ -112,11 +117,6 @@ const CODES: &[CodeDescription] = &[
         "input/shoot-not-stored",
         "A changed Shoot is not among the stored ones.",
         "Check its name and namespace, and that the export is complete.",
-    ),
-    row(
-        "input/unchanged-placeholder",
-        "A changed object has placeholders that the change does not depend on.",
-        "To check them too, give them values in the `variables` of a landscape in .cpcap.yaml.",
     ),
     row(
         "input/undeployed-edit",

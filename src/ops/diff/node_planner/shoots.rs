@@ -9,6 +9,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
 use crate::analysis::uses::in_use::has_full_versions;
+use crate::analysis::uses::required_fields::changed_unreadable_field;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
@@ -81,10 +82,9 @@ pub(super) fn plan_shoots<'a>(
         shoot.changed_profile = items.find(|item| changed_profiles.contains_key(&item.object_id()));
     }
     candidates.retain(|candidate| {
-        let mut sides = candidate.old.iter().chain(&candidate.new);
         let item = candidate.item;
         (candidate.scope == ComparisonScope::Everything || candidate.changed_profile.is_some())
-            && sides.all(|side| first_unreadable_field(side.content).is_none())
+            && candidate.is_comparable()
             && !item.object.meta.is_deleted()
             && !rejected.contains(&(item.file, item.object.qualified()))
     });
@@ -135,6 +135,9 @@ fn build_candidate<'a>(
     revisions: &'a ComparedRevisions<'a>,
 ) -> Candidate<'a> {
     let stored = manifests[1].and_then(|new| revisions.stored_shoots.get(&new.object_id()));
+    // A placeholder can be compared with the old manifest, but not with a stored value.
+    let stored =
+        stored.filter(|_| manifests[0].is_none() || first_unreadable_field(item).is_none());
     let [old, new] = [0, 1].map(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
         let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
@@ -311,6 +314,22 @@ fn plan_shoot<'a: 'm, 'm>(
 }
 
 impl<'a> Candidate<'a> {
+    /// Whether all unknown values are placeholders that both revisions have, and so stay the same.
+    fn is_comparable(&self) -> bool {
+        let mut sides = self.old.iter().chain(&self.new);
+        if sides
+            .clone()
+            .all(|side| first_unreadable_field(side.content).is_none())
+        {
+            return true;
+        }
+        sides.all(|side| side.content.lacks_only_placeholders())
+            && self.old.zip(self.new).is_none_or(|(old, new)| {
+                changed_unreadable_field(old.content, Some(new.content)).is_none()
+                    && changed_unreadable_field(new.content, Some(old.content)).is_none()
+            })
+    }
+
     fn list_purposes(&self) -> Vec<&'a str> {
         let read = |item: &DecodedObject<'a>| {
             *item
