@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::field_evidence::FieldEvidence;
 use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
@@ -37,6 +38,8 @@ pub struct Deployment {
     pub(crate) landscapes: Vec<String>,
     /// Set by `Sources::set_release`.
     pub(crate) release: GardenerRelease,
+    /// Set by `Sources::set_field_evidence`.
+    pub(crate) field_evidence: FieldEvidence,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
     pub(crate) previous_release: Option<GardenerRelease>,
 }

@@ -5,6 +5,7 @@ pub mod config;
 pub(crate) mod coverage;
 pub mod deployment;
 pub(crate) mod encoding;
+pub(crate) mod field_evidence;
 pub mod finding;
 pub(crate) mod line_diff;
 pub(crate) mod memo;

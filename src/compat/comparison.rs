@@ -46,6 +46,7 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
         path: path.clone(),
         place: object.item.name_at(),
         values: [None, None],
+        is_unknown_field: false,
     });
     ObjectDetails {
         risks: risks.collect(),

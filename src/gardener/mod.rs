@@ -4,6 +4,7 @@ pub(crate) mod apply;
 #[doc(hidden)]
 pub mod capability;
 pub mod effective;
+pub(crate) mod field_standing;
 #[allow(missing_docs)]
 pub mod maintenance;
 pub mod matching;
@@ -13,5 +14,7 @@ pub(crate) mod nodes;
 #[doc(hidden)]
 pub mod provider;
 pub(crate) mod release_fields;
+pub(crate) mod renamed_fields;
 #[doc(hidden)]
 pub mod shoot;
+pub(crate) mod unknown_fields;

@@ -39,7 +39,7 @@ impl<'a> ProfileExtension<'a> {
         profile_type: &str,
         rules: &ProviderRules,
     ) -> Option<Self> {
-        let extension = Self::at(item.cursor(), profile_type, rules)?;
+        let extension = Self::at(item.cursor(), profile_type, rules)?.for_garden_of(item);
         let child = matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
         (!child || extension.provider.sees_children()).then_some(extension)
     }
@@ -54,6 +54,17 @@ impl<'a> ProfileExtension<'a> {
             part: ProviderConfigSection::at(object, provider),
             in_deletion,
         })
+    }
+
+    /// Accepts the unknown fields that the garden of `item` has, or may have.
+    pub(crate) fn for_garden_of(mut self, item: &DecodedObject<'_>) -> Self {
+        if let Some(part) = self.part.as_mut().filter(|part| !part.problems.is_empty())
+            && let Some(section) = part.decoded_section()
+        {
+            item.field_classifier()
+                .retain_rejected(&section, &mut part.problems);
+        }
+        self
     }
 
     /// The `providerConfig`, except for a NamespacedCloudProfile being deleted, which extensions

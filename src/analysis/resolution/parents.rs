@@ -51,7 +51,8 @@ impl<'a> ParentProfile<'a> {
         };
         let object = item.cursor().elsewhere();
         let written = CloudProfile::read(object);
-        let extension = ProfileExtension::at(object, *written.provider_type, rules);
+        let extension = ProfileExtension::at(object, *written.provider_type, rules)
+            .map(|extension| extension.for_garden_of(item));
         let mut mutated = written.clone();
         if let Some(extension) = &extension {
             extension.mutate(&mut mutated);

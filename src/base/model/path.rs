@@ -138,6 +138,12 @@ impl FieldPath {
         })
     }
 
+    /// The node that the path leads to from `root`.
+    pub(crate) fn find_node(&self, tree: &Tree<'_>, root: NodeId) -> Option<NodeId> {
+        let mut steps = self.0.iter();
+        steps.try_fold(root, |node, step| step.node(tree, node))
+    }
+
     /// Appends a relative path.
     #[must_use]
     pub fn join(mut self, below: &Self) -> Self {

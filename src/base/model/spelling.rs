@@ -14,6 +14,15 @@ pub fn near<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Op
         .map(|(_, candidate)| candidate)
 }
 
+/// Like [`near`], but only for a difference that is too small to be a name of its own.
+pub(crate) fn near_miss<'a>(
+    text: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
+    let nearest = measure_candidates(text, candidates).min_by_key(|(distance, _)| *distance);
+    nearest.and_then(|(distance, candidate)| (distance <= 2).then_some(candidate))
+}
+
 /// Like [`near`], but returns `None` if several candidates are equally close.
 pub fn unique_closest_match<'a>(
     text: &str,

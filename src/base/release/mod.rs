@@ -133,6 +133,10 @@ impl GardenerRelease {
         self.minor > Self::NEWEST.minor
     }
 
+    pub(crate) fn is_assumed(self) -> bool {
+        self.is_assumed
+    }
+
     /// Whether the release is newer than every row of the table.
     pub(crate) fn is_newer_than_described(self) -> bool {
         self.minor > Self::LAST_DESCRIBED.minor

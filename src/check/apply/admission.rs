@@ -12,6 +12,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
 use crate::check::apply::object::MergedRequest;
 use crate::check::lint;
+use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::{self, RuleRole};
 
 /// Whether a finding means that the object is not stored.
@@ -33,7 +34,7 @@ fn describes_change(finding: &Finding, operation: Operation) -> bool {
     match rules::role(finding.rule) {
         Some(RuleRole::Dropped) => operation == Operation::Create,
         Some(RuleRole::Change | RuleRole::Withdrawal | RuleRole::Unchecked) => true,
-        _ => false,
+        _ => finding.rule == uncertain_rejection::RULE.name,
     }
 }
 

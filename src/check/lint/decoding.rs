@@ -82,8 +82,8 @@ impl<'a> DecodingCheck<'_, 'a> {
             }
         }
         findings.retain(|finding| {
-            finding.origin == Origin::Decode
-                || (finding.origin == Origin::Input && finding.severity == Severity::Error)
+            matches!(finding.origin, Origin::Decode | Origin::Input)
+                && finding.severity == Severity::Error
         });
         postprocess::sort_findings(&mut findings, sources);
         findings

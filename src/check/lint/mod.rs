@@ -368,6 +368,9 @@ fn lint_object<'a>(
     }
     drop_follow_up_errors(&mut findings, item, &rejected);
     unreadable.retain_certain(&mut findings);
+    for findings in [&mut findings, &mut profile_findings] {
+        rules::provider::uncertain_rejection::downgrade_profile_errors(item, old, findings);
+    }
     // Computed once, because it scans all decoding problems.
     let decoding_stage = extension
         .as_ref()

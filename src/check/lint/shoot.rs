@@ -19,6 +19,7 @@ use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
 use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
 use crate::gardener::maintenance::{Maintenance, PlanCache};
@@ -239,6 +240,7 @@ pub(super) fn lint_shoot<'a>(
     rules::older_releases::check_shoot(&view, findings);
     let old = replaced.map(|(old, _)| old);
     add_violations(&view, old, &decision.validation, deployment, findings);
+    uncertain_rejection::report_violations(&decision.uncertain, item, old, findings);
     add_forecast_warnings(&view, extension.images, is_blocked, findings);
 
     for rule in SHOOT_RULES.iter() {

@@ -24,7 +24,7 @@ mod entries;
 mod equinixmetal;
 mod gcp;
 mod hcloud;
-mod header;
+pub(crate) mod header;
 mod ionos;
 mod ironcore;
 mod ironcore_metal;

@@ -10,6 +10,7 @@ use crate::base::model::schema::Type;
 use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree};
+use crate::gardener::field_standing::DecodedSection;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::config::ProviderImages;
@@ -156,6 +157,14 @@ impl<'t> ProviderConfigSection<'t> {
     #[must_use]
     pub fn named_type(&self) -> Option<&'static Type> {
         self.header.named_type(self.provider)
+    }
+
+    pub(crate) fn decoded_section(&self) -> Option<DecodedSection> {
+        Some(DecodedSection {
+            path: "spec.providerConfig".into(),
+            schema: self.named_type()?,
+            extension: Some(self.provider.name),
+        })
     }
 
     /// Returns the span of the `providerConfig` key.

@@ -9,15 +9,14 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::release::Behavior;
-use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
 use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
 use crate::gardener::shoot::unmanaged::{allow_any_image_version, is_unmanaged};
 use crate::gardener::shoot::validation::{
-    ShootEnvironment, ShootRevision, UnknownValues, ValidationOutcome, ValidationRequest,
-    validate_in_environment,
+    ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
+    ValidationOutcome, ValidationRequest, validate_in_environment,
 };
 use crate::gardener::shoot::webhook::{WebhookProfile, run_profile_check};
 
@@ -74,6 +73,7 @@ pub(crate) struct AdmissionDecision<'a> {
     pub extension_errors: Vec<ShootError<'a>>,
     /// The violations in all other fields.
     pub validation: ValidationOutcome,
+    pub uncertain: Vec<UncertainViolation>,
 }
 
 /// Runs every stage of the request, including those that the server would not reach.
@@ -125,12 +125,17 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     };
     // The extension's hook decides in which of its stages the profile is compared.
     let [reached, deferred] = [(); 2].map(|()| RefCell::new(Vec::<ShootError<'a>>::new()));
-    let check_profile = |check: ShootWebhook, is_deferred: bool| {
-        let errors = (extension.profile).map_or_else(Vec::new, |profile| {
-            run_profile_check(&admitted, profile, check)
+    let check_profile = |request: ProfileCheck| {
+        let mut errors = extension.profile.map_or_else(Vec::new, |profile| {
+            run_profile_check(&admitted, profile, request.check)
         });
+        errors.retain(|error| !request.may_omit_values || !error.value.is_empty());
         let has_failed = !errors.is_empty();
-        let target = if is_deferred { &deferred } else { &reached };
+        let target = if request.is_deferred {
+            &deferred
+        } else {
+            &reached
+        };
         target.borrow_mut().extend(errors);
         has_failed
     };
@@ -139,7 +144,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };
-    let validation =
+    let (validation, uncertain) =
         validate_in_environment(validation_request, new.profile.catalog(), environment);
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
@@ -156,6 +161,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         admitted,
         extension_errors,
         validation,
+        uncertain,
     }
 }
 

@@ -6,6 +6,7 @@ use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::rules::change::unknown_stored_state;
+use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::diff::OpenReason;
 use crate::ops::duplicates::Duplicates;
@@ -117,6 +118,7 @@ fn classify_finding(finding: &Finding, sources: &Sources) -> (CoverageGap, Strin
     let kind = match CoverageGap::from_code(finding.rule) {
         Some(kind) => kind,
         None if finding.rule == unknown_stored_state::RULE.name => CoverageGap::UnknownStoredState,
+        None if finding.rule == uncertain_rejection::RULE.name => CoverageGap::UndeterminedValue,
         None if rules::role(finding.rule) == Some(RuleRole::Unchecked) => {
             CoverageGap::MissingProfile
         }

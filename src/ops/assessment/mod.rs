@@ -26,6 +26,7 @@ use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
+use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
     ChangeState, ComparedObject, Comparison, FieldEdit, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
@@ -156,6 +157,7 @@ impl<'a> Assessment<'a> {
                     Category::Unknown
                 }
                 _ if CoverageGap::from_code(note.rule).is_some() => Category::Gap,
+                _ if note.rule == uncertain_rejection::RULE.name => Category::Gap,
                 Some(RuleCheck::Apply) => Category::Advice,
                 _ => Category::Note,
             };

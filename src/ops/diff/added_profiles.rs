@@ -67,6 +67,7 @@ impl ExtensionFinder<'_> {
                 }
             }
             _ => self.edits.push(FieldEdit {
+                is_unknown_field: false,
                 section: path.clone(),
                 path,
                 place: Place {

@@ -15,6 +15,8 @@ pub(crate) struct FieldEdit {
     pub place: Place,
     /// The old and the new value. `None` if it is not set.
     pub values: [Option<Value>; 2],
+    /// Whether cpcap does not know the field, so that nothing explains its effect.
+    pub is_unknown_field: bool,
 }
 
 impl FieldEdit {

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, HashSet};
 use crate::analysis::impact::{Change, ImpactKind};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::ops::diff::{FieldEdit, ObjectDetails};
@@ -138,9 +140,10 @@ pub(super) fn add_field_edits(
     for (path, values) in roots {
         finder.find_sections(values, path, path);
     }
+    finder.mark_unknown_fields(items);
     let fields = std::mem::take(&mut finder.fields).into_iter();
     (details.other_edits, details.unanalyzed) =
-        fields.partition(|field| finder.is_listed(&field.section));
+        fields.partition(|field| !field.is_unknown_field && finder.is_listed(&field.section));
     let mut kinds = details.changes.iter().map(Change::kind);
     if kinds.any(|kind| kind == ImpactKind::Format) {
         // A migration rewrites every machine type and image version, and is one change.
@@ -187,6 +190,42 @@ impl FieldFinder {
             .iter()
             .filter_map(|field| pattern.strip_prefix(field));
         suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
+    }
+
+    /// Marks the edits of fields that cpcap does not know, and adds those in described sections.
+    fn mark_unknown_fields(&mut self, items: [&DecodedObject<'_>; 2]) {
+        let mut edits: BTreeMap<String, FieldEdit> = BTreeMap::new();
+        let known = std::mem::take(&mut self.fields);
+        for (side, item) in items.into_iter().enumerate() {
+            for (field, _) in item.unchecked_fields(Preview::default()) {
+                let roots = items.map(DecodedObject::cursor);
+                if field.path.after(["spec"]).is_some()
+                    && let Some((values, path)) = pair_values(roots, side, &field.path)
+                {
+                    self.find_values(values, &field.path.pattern().to_string(), &path);
+                }
+            }
+        }
+        for mut edit in std::mem::replace(&mut self.fields, known) {
+            edit.is_unknown_field = true;
+            edits.insert(edit.path.clone(), edit);
+        }
+        if edits.is_empty() {
+            return;
+        }
+        for known in &mut self.fields {
+            // A list without names is one edit, which includes those of its entries.
+            let entries = format!("{}[", known.path);
+            let count = edits.len();
+            edits.remove(&known.path);
+            while let Some((path, _)) = edits.range(entries.clone()..).next()
+                && path.starts_with(&entries)
+            {
+                edits.remove(&path.clone());
+            }
+            known.is_unknown_field = edits.len() < count;
+        }
+        self.fields.extend(edits.into_values());
     }
 
     /// Descends through the fields that the table divides. `pattern` is `path` without names.
@@ -250,6 +289,7 @@ impl FieldFinder {
 
     fn add(&mut self, values: [Cursor<'_>; 2], section: &str, path: String) {
         self.fields.push(FieldEdit {
+            is_unknown_field: false,
             section: section.to_owned(),
             path,
             place: Place {
@@ -262,6 +302,38 @@ impl FieldFinder {
             }),
         });
     }
+}
+
+/// Follows a path of the revision `side` in both, and names list entries as in a report. Returns
+/// `None` within an added or removed entry.
+fn pair_values<'t>(
+    mut values: [Cursor<'t>; 2],
+    side: usize,
+    path: &FieldPath,
+) -> Option<([Cursor<'t>; 2], String)> {
+    let mut label = String::new();
+    for step in path.steps() {
+        match step {
+            PathStep::Name(name) => {
+                values = values.map(|value| value.field(name));
+                let separator = if label.is_empty() { "" } else { "." };
+                label = format!("{label}{separator}{name}");
+            }
+            PathStep::Index(index) => {
+                let lists = values.map(|list| list.list(|entry| entry).value);
+                let mut name = entry_name(*lists[side].get(*index)?).to_owned();
+                let entries = if values.into_iter().all(has_named_entries) {
+                    lists.map(|list| list.into_iter().find(|entry| entry_name(*entry) == name))
+                } else {
+                    name = index.to_string();
+                    lists.map(|list| list.get(*index).copied())
+                };
+                values = [entries[0]?, entries[1]?];
+                label = format!("{label}[{name}]");
+            }
+        }
+    }
+    Some((values, label))
 }
 
 /// A cursor for a value that `parent` lacks.

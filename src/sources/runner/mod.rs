@@ -193,6 +193,13 @@ impl LoadedInputs<'_> {
             provider_rules: settings::provider_rules(&provider, self.reader.config()),
             ..Settings::at(TimeArg::or_now(request.now, io.now))
         };
+        settings::fields::configure_fields(
+            self.reader.config(),
+            self.landscape.as_deref(),
+            &self.old,
+            &self.context,
+            &mut self.sources,
+        );
         self.configure_rules(request, io)
     }
 

@@ -1,6 +1,7 @@
 //! Loads the nearest configuration file and combines it with the flags, which take precedence.
 
 pub(crate) mod args;
+pub(crate) mod fields;
 mod paths;
 pub(crate) mod server;
 

@@ -3,17 +3,19 @@
 use std::collections::HashSet;
 
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
+use crate::base::field_evidence::DeclaredField;
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const LANDSCAPE_KEYS: [&str; 6] = [
+const LANDSCAPE_KEYS: [&str; 7] = [
     "name",
     "sources",
     "stored",
     "variables",
     "gardener-version",
     "feature-gates",
+    "extra-fields",
 ];
 const SOURCE_KEYS: [&str; 4] = ["path", "kustomize", "helm", "flux"];
 const HELM_KEYS: [&str; 6] = [
@@ -39,6 +41,8 @@ pub struct LandscapeConfig {
     pub gardener_release: Option<Spanned<GardenerRelease>>,
     /// Applied after the top-level `feature-gates`.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
+    /// Added to the top-level `extra-fields`.
+    pub(crate) extra_fields: Vec<DeclaredField>,
     /// Exports of this landscape's garden cluster.
     pub(crate) stored: Vec<Spanned<String>>,
 }
@@ -105,6 +109,7 @@ impl ConfigParser<'_, '_> {
                         landscape.sources.extend(self.manifest_source(item, &path));
                     }
                 }
+                "extra-fields" => landscape.extra_fields = self.extra_fields(node, &path),
                 "stored" => landscape.stored = self.strings(node, &path, "paths"),
                 "variables" => landscape.variables = Some(self.variables(node, &path)),
                 "gardener-version" => landscape.gardener_release = self.version(node, &path),

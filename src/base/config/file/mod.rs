@@ -1,5 +1,6 @@
 //! Parses `.cpcap.yaml`, keeping source spans and collecting every problem.
 
+mod extra_fields;
 mod landscapes;
 mod policy;
 mod read;
@@ -9,6 +10,7 @@ use std::fmt;
 
 use crate::base::config::ProviderRules;
 use crate::base::deployment::ApplyMode;
+use crate::base::field_evidence::DeclaredField;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
@@ -37,6 +39,8 @@ pub struct Configuration {
     pub gardener_release: Option<GardenerRelease>,
     /// `apply-mode`: how manifests are sent to the API server.
     pub apply_mode: Option<Spanned<ApplyMode>>,
+    /// `extra-fields`: the fields that every landscape has in addition to those that cpcap knows.
+    pub(crate) extra_fields: Vec<DeclaredField>,
     /// `stored`: exports of the garden cluster that apply to every landscape.
     pub(crate) stored: Vec<Spanned<String>>,
 }

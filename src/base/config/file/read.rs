@@ -28,7 +28,13 @@ pub const KEYS: [&str; 12] = [
     "overrides",
 ];
 /// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check", "stored"];
+pub(super) const EXTRA_KEYS: &[&str] = &[
+    "apply-mode",
+    "extra-fields",
+    "landscapes",
+    "check",
+    "stored",
+];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 
@@ -143,6 +149,7 @@ impl<'t> ConfigParser<'t, '_> {
                     file.baseline = path.map(|path| Spanned::new(path.value.to_owned(), path.span));
                 }
                 "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
+                "extra-fields" => configuration.extra_fields = self.extra_fields(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
                 "stored" => configuration.stored = self.strings(node, key, "paths"),
                 "check" => configuration.policy = self.policy(node, key),

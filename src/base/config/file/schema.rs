@@ -23,6 +23,8 @@ pub struct Schema {
     gardener_version: Option<Version>,
     /// Feature gates of the API server that differ from the defaults of that version.
     feature_gates: Option<BTreeMap<String, bool>>,
+    /// Fields that your Gardener or its extensions have, but cpcap does not know.
+    extra_fields: Option<ExtraFieldsSchema>,
     /// Provider validation for `providerConfig`: `own` (the profile's type), `off`, or a provider
     /// type.
     provider_rules: Option<Rules>,
@@ -73,6 +75,20 @@ struct LandscapeSchema {
     gardener_version: Option<Version>,
     /// Applied after the top-level `feature-gates`.
     feature_gates: Option<BTreeMap<String, bool>>,
+    /// Added to the top-level `extra-fields`.
+    extra_fields: Option<ExtraFieldsSchema>,
+}
+
+/// Field paths by kind, such as `spec.provider.workers[].example`.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "ExtraFields", rename_all = "PascalCase", deny_unknown_fields)]
+struct ExtraFieldsSchema {
+    /// Fields of CloudProfiles, including those in `providerConfig`.
+    cloud_profile: Option<Texts>,
+    /// Fields of NamespacedCloudProfiles, including those in `providerConfig`.
+    namespaced_cloud_profile: Option<Texts>,
+    /// Fields of Shoots, including those in the configurations of extensions.
+    shoot: Option<Texts>,
 }
 
 /// A source of manifests.

@@ -36,6 +36,7 @@ mod region_without_setting;
 mod repeated_entry;
 mod repeated_setting;
 mod shared_artifact;
+pub(crate) mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;
 mod unknown_region;
@@ -121,6 +122,7 @@ pub static RULES: &[&Rule] = &[
     &networking_never_accelerated::RULE,
     &disallowed_in_shoot::RULE,
     &unsupported_pool_setting::RULE,
+    &uncertain_rejection::RULE,
 ];
 
 /// The lookup budget per rule. Realistic profiles stay far below it.

@@ -1,8 +1,12 @@
 use crate::base::model::shape::ShapeKind;
+use crate::base::release::GardenerRelease;
 use crate::check::rules::schema::location::enclosing_objects;
 use crate::check::rules::schema::lookup::{self, CorrectLocation};
-use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, describe_consequence, select_problems};
+use crate::check::rules::schema::{
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_way_out, select_problems,
+};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::gardener::field_standing::join_advice;
 
 rule!(
     "schema/misplaced-field",
@@ -23,6 +27,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let is_definitions = matches!(name.as_str(), "machineCapabilities" | "capabilities");
+        let way_out = describe_way_out(view, problem);
         let (message, help) = match origin {
             CorrectLocation::Parent if is_definitions => (
                 format!(
@@ -61,9 +66,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 },
             ),
         };
+        let way_out = way_out.map(|way_out| {
+            format!(
+                "{way_out} (cpcap knows Gardener up to {})",
+                GardenerRelease::LAST_DESCRIBED
+            )
+        });
         let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)
-            .help(help);
+            .help(join_advice(Some(help), way_out).unwrap_or_default());
         reporter.report(match intended {
             Some(path) => report.intended_field(path),
             None => report,

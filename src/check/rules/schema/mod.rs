@@ -15,11 +15,10 @@ mod missing_quantity;
 mod null_entry;
 mod number_out_of_range;
 pub(super) mod renamed_field;
-mod renames;
 mod retired_group;
 
 mod type_mismatch;
-mod unknown_field;
+pub(crate) mod unknown_field;
 mod unknown_group;
 mod unknown_kind;
 mod unknown_version;
@@ -30,7 +29,9 @@ mod wrong_type;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::check::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
+use crate::gardener::field_standing::DecodedSection;
 use crate::gardener::release_fields::find_field_change;
+use crate::gardener::renamed_fields::find_rename;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -66,9 +67,7 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Outdated, &[&ret
 /// `provider/unwrapped-flavor` reports.
 fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rule> {
     Some(match &problem.kind {
-        ShapeKind::UnknownField { name, owner, .. }
-            if renames::find_rename(owner, name).is_some() =>
-        {
+        ShapeKind::UnknownField { name, owner, .. } if find_rename(owner, name).is_some() => {
             &renamed_field::RULE
         }
         ShapeKind::UnknownField { .. }
@@ -149,6 +148,17 @@ fn describe_consequence(
         Some(part) => format!("the {} extension cannot decode it", part.provider.title),
         None => format!("the API server {server_outcome}"),
     }
+}
+
+/// Explains how to get an unknown field accepted, unless it is evidently a mistake.
+fn describe_way_out(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<String> {
+    let is_in_config = problem.field.after(["spec", "providerConfig"]).is_some();
+    let section = match view.part.filter(|_| is_in_config) {
+        Some(part) => part.decoded_section(),
+        None => DecodedSection::whole_object(view.item.object.kind),
+    };
+    let field = section?.to_unknown_field(problem)?;
+    view.item.field_classifier().describe_way_out(&field)
 }
 
 /// Whether a path is that of `capabilities` in a flavor.

@@ -1,11 +1,11 @@
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::check::rules::schema::location::enclosing_objects;
-use crate::check::rules::schema::renames::{self, FieldMigration};
 use crate::check::rules::schema::select_problems;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
 use crate::gardener::release_fields::find_field_change;
+use crate::gardener::renamed_fields::{FieldMigration, find_rename};
 
 rule!(
     "schema/renamed-field",
@@ -22,7 +22,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::UnknownField { name, owner, .. } = &problem.kind else {
             continue;
         };
-        let Some(rename) = renames::find_rename(owner, name) else {
+        let Some(rename) = find_rename(owner, name) else {
             continue;
         };
         let removal = find_field_change(view.item.object.kind.as_str(), &problem.field)
@@ -115,7 +115,7 @@ fn is_only_moved_field(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool
         ["v1beta1.Worker", "v1beta1.MachineImageVersion"]
             .iter()
             .any(|owner| {
-                renames::find_rename(owner, name).is_some_and(
+                find_rename(owner, name).is_some_and(
                     |rename| matches!(rename.change, FieldMigration::Under(to, _) if to == parent),
                 )
             })

@@ -5,13 +5,18 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
+use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::check::rules::schema::lookup::{self, find_field_paths};
-use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, describe_consequence, select_problems};
+use crate::check::rules::schema::{
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_way_out, select_problems,
+};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 use crate::edit::rename_key;
+use crate::gardener::field_standing::{FieldStanding, UnknownField, join_advice};
 use crate::gardener::release_fields::find_field_change;
+use crate::gardener::shoot::validation::Extension;
 
 rule!(
     "schema/unknown-field",
@@ -31,9 +36,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
     // Fields that an object already has are never suggested.
     let mut present: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
-    for problem in view.item.possibly_newer_fields(view.settings.preview) {
-        reporter.report(report_newer_field(view, &problem));
-    }
+    report_unconfirmed_fields(view, reporter);
     for problem in select_problems(view, &RULE) {
         let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
             continue;
@@ -87,26 +90,57 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report_newer_field(view: &ObjectView<'_>, problem: &ShapeProblem) -> FindingBuilder {
-    let name = problem.field.last_name();
-    let message = format!(
-        "cpcap does not know the field `{name}` and did not check it; it may be new in \
-         Gardener {}",
-        view.item.release()
-    );
-    let steps = enclosing_objects(view, &problem.field).0;
-    let fields = steps
-        .last()
-        .into_iter()
-        .flat_map(|step| step.object_type.fields);
-    let help = near(name, fields.map(|field| field.name)).map_or_else(
-        || "check the spelling, or upgrade cpcap".to_owned(),
-        |intended| format!("did you mean `{intended}`?"),
-    );
-    FindingBuilder::new(problem.span, &problem.field, message)
-        .severity(Severity::Warning)
-        .value(name)
-        .help(help)
+/// Warns about the unknown fields that the garden may have.
+fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let (item, classifier) = (view.item, view.item.field_classifier());
+    let may_have_any = classifier.evidence.has_base() || classifier.release.is_newer_than_known();
+    if !may_have_any || item.source.is_stored() {
+        return;
+    }
+    for (field, standing) in item.unchecked_fields(view.settings.preview) {
+        if standing == FieldStanding::Confirmed || !is_decoded(view, &field) {
+            continue;
+        }
+        let reason = match (field.section.extension, standing) {
+            (Some(extension), _) => {
+                format!("your version of the {extension} extension may have it")
+            }
+            (None, FieldStanding::MaybeNewer) => {
+                format!("it may be new in Gardener {}", item.release())
+            }
+            (None, _) => "your Gardener may have it".to_owned(),
+        };
+        let name = field.name();
+        let message =
+            format!("cpcap does not know the field `{name}` and did not check it; {reason}");
+        let advice = match near(name, field.known_siblings()) {
+            Some(intended) => format!("did you mean `{intended}`?"),
+            None => "check its spelling and position".to_owned(),
+        };
+        let help = join_advice(Some(advice), classifier.describe_way_out(&field));
+        reporter.report(
+            FindingBuilder::new(field.span, &field.path, message)
+                .severity(Severity::Warning)
+                .value(name)
+                .help(help.unwrap_or_default()),
+        );
+    }
+}
+
+/// Whether the component that decodes a field is among those that are simulated.
+fn is_decoded(view: &ObjectView<'_>, field: &UnknownField) -> bool {
+    let Some(extension) = field.section.extension else {
+        return true;
+    };
+    if view.item.body.profile().is_some() {
+        return view.part.is_some_and(|part| !part.is_foreign());
+    }
+    let provider = view.item.cursor().field("spec").field("provider");
+    let selected = view
+        .settings
+        .provider_rules
+        .of(*provider.field("type").string());
+    selected.is_some_and(|name| name == extension || Extension::find_network(extension).is_some())
 }
 
 fn report(
@@ -122,8 +156,14 @@ fn report(
     } else {
         format!("`{}`", step.path.pattern())
     };
+    let way_out = describe_way_out(view, problem);
+    let release = match way_out {
+        Some(_) => format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED),
+        None => String::new(),
+    };
+    let with_way_out = |advice: String| join_advice(Some(advice), way_out).unwrap_or_default();
     let message = format!(
-        "{owner} has no field `{name}`: {}",
+        "{owner} has no field `{name}`{release}: {}",
         describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
     );
     let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
@@ -150,7 +190,7 @@ fn report(
     let fields = || step.object_type.fields.iter().map(|field| field.name);
     if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
-            .help(format!("did you mean `{intended}`?"))
+            .help(with_way_out(format!("did you mean `{intended}`?")))
             .intended_field(sibling_path(&problem.field, intended));
         let edit = problem
             .key
@@ -199,7 +239,7 @@ fn report(
     } else {
         help.push_str("remove it here");
     }
-    report.help(help)
+    report.help(with_way_out(help))
 }
 
 /// The nearest known field that is written before the unknown field `name`, with its value.

@@ -312,7 +312,7 @@ fn validate_vpa_feature_gates(gates: ShootField<'_>) {
         .filter(|(name, _)| !VPA_FEATURE_GATES.contains(name))
     {
         let predicate = "is not a known vertical pod autoscaler feature gate";
-        let violation = match gate.collector.is_newer_release {
+        let violation = match gate.collector.is_newer_release() {
             true => gate.warn(UnknownFeature, predicate),
             false => gate.invalid(UnknownFeature, predicate),
         };

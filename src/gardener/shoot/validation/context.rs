@@ -7,9 +7,11 @@ use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
 use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::release::Behavior;
+use crate::gardener::field_standing::FieldClassifier;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 
@@ -39,6 +41,21 @@ pub struct ValidationRequest<'a> {
     pub now: Time,
 }
 
+impl<'a> ValidationRequest<'a> {
+    pub(super) fn build_collector(&self) -> ViolationCollector<'a> {
+        let fields = FieldClassifier {
+            kind: ObjectKind::Shoot,
+            object: self.new.manifest,
+            release: self.deployment.release,
+            evidence: &self.deployment.field_evidence,
+        };
+        ViolationCollector::new(
+            [self.new.unknown, self.old.and_then(|old| old.unknown)],
+            fields,
+        )
+    }
+}
+
 /// What the checks know about the objects that a Shoot refers to.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct ShootEnvironment<'a> {
@@ -49,9 +66,17 @@ pub(crate) struct ShootEnvironment<'a> {
     pub run_profile_check: Option<&'a ProfileCheckRunner<'a>>,
 }
 
-/// Runs a comparison with the profile and keeps its errors, which are deferred if the flag is set.
-/// Returns whether there are any.
-type ProfileCheckRunner<'a> = dyn Fn(ShootWebhook, bool) -> bool + 'a;
+/// A comparison of a Shoot with its profile's `providerConfig`.
+#[derive(Clone, Copy)]
+pub(crate) struct ProfileCheck {
+    pub check: ShootWebhook,
+    pub is_deferred: bool,
+    /// Whether an unknown field may take the place of an omitted value.
+    pub may_omit_values: bool,
+}
+
+/// Runs a comparison with the profile and keeps its errors. Returns whether there are any.
+type ProfileCheckRunner<'a> = dyn Fn(ProfileCheck) -> bool + 'a;
 
 /// The sections of one revision that most checks start from.
 pub(super) struct ShootSections<'a> {
@@ -283,7 +308,13 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     /// stage. Returns whether that fails.
     pub(crate) fn check_profile(&self, check: ShootWebhook) -> bool {
         let run = self.environment.run_profile_check;
-        let has_failed = run.is_some_and(|run| run(check, self.collector.is_deferring()));
+        let has_failed = run.is_some_and(|run| {
+            run(ProfileCheck {
+                check,
+                is_deferred: self.collector.is_deferring(),
+                may_omit_values: !self.collector.unchecked.borrow().is_empty(),
+            })
+        });
         if has_failed {
             self.collector.mark_failed();
         }

@@ -57,7 +57,7 @@ fn find_available_feature<'a>(
                 .invalid(UnknownFeature, format!("is not a known {noun}"))
                 .help(help)
         };
-        return match is_incomplete || field.collector.is_newer_release {
+        return match is_incomplete || field.collector.is_newer_release() {
             true => (
                 None,
                 field.collector.report_in(ValidationPhase::Warning, report),

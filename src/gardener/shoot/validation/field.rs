@@ -16,6 +16,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
 use crate::base::yaml::{NodeId, NodeValue};
+use crate::gardener::field_standing::{FieldClassifier, FieldStanding, UnknownField};
 
 /// Identifies the values of a manifest that could not be read.
 pub trait UnknownValues {
@@ -47,12 +48,17 @@ pub(super) struct ViolationCollector<'a> {
     phase: Cell<ValidationPhase>,
     phase_failed: Cell<bool>,
     deferred: Cell<bool>,
-    /// Whether the Gardener release may accept names that cpcap does not know.
-    pub is_newer_release: bool,
+    /// Classifies the unknown fields of the new Shoot.
+    pub fields: FieldClassifier<'a>,
+    /// The unknown fields that the extensions have, or may have.
+    pub unchecked: RefCell<Vec<(UnknownField, FieldStanding)>>,
 }
 
 impl<'a> ViolationCollector<'a> {
-    pub(crate) fn new(unknown: [Option<&'a dyn UnknownValues>; 2], is_newer_release: bool) -> Self {
+    pub(crate) fn new(
+        unknown: [Option<&'a dyn UnknownValues>; 2],
+        fields: FieldClassifier<'a>,
+    ) -> Self {
         Self {
             trail: RefCell::new(Vec::with_capacity(256)),
             violations: RefCell::default(),
@@ -61,8 +67,14 @@ impl<'a> ViolationCollector<'a> {
             phase: Cell::new(ValidationPhase::Static),
             phase_failed: Cell::new(false),
             deferred: Cell::new(false),
-            is_newer_release,
+            fields,
+            unchecked: RefCell::default(),
         }
+    }
+
+    /// Whether the Gardener release may accept names that cpcap does not know.
+    pub(crate) fn is_newer_release(&self) -> bool {
+        self.fields.release.is_newer_than_known()
     }
 
     pub(crate) fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {

@@ -27,6 +27,7 @@ mod references;
 mod rotation;
 mod self_hosted;
 mod table;
+mod uncertain;
 mod update;
 mod version;
 mod violation;
@@ -35,16 +36,16 @@ use std::collections::HashSet;
 
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
-use field::ViolationCollector;
 
 pub(crate) use cleanup::plan_cleanup;
-pub(super) use context::ShootEnvironment;
+pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub use context::{ShootRevision, ValidationRequest};
 pub(crate) use extensions::{ConfigSection, Extension};
 pub use extensions::{ShootConfigType, shoot_config_types};
 pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;
 pub(crate) use operations::MAINTENANCE_OPERATION;
+pub(crate) use uncertain::UncertainViolation;
 pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
@@ -63,18 +64,21 @@ pub fn validate_shoot(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
-    validate_in_environment(request, profile, ShootEnvironment::default())
+    let (mut outcome, uncertain) =
+        validate_in_environment(request, profile, ShootEnvironment::default());
+    let warnings = uncertain.into_iter().map(|uncertain| uncertain.warning);
+    outcome.violations.extend(warnings);
+    outcome
 }
 
-/// Like [`validate_shoot`], with the checks that read other objects.
+/// Like [`validate_shoot`], with the checks that read other objects. Also returns the violations
+/// that an unknown field may void.
 pub(super) fn validate_in_environment(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
     environment: ShootEnvironment<'_>,
-) -> ValidationOutcome {
-    let unknown = [request.new.unknown, request.old.and_then(|old| old.unknown)];
-    let collector =
-        ViolationCollector::new(unknown, request.deployment.release.is_newer_than_known());
+) -> (ValidationOutcome, Vec<UncertainViolation>) {
+    let collector = request.build_collector();
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
     validate_statically(&context);
@@ -104,11 +108,13 @@ pub(super) fn validate_in_environment(
                 violation.reported_path.clone(),
             ))
     });
-    ValidationOutcome {
+    let uncertain = uncertain::take_uncertain(&context, &mut violations);
+    let outcome = ValidationOutcome {
         violations,
         skips_update_rules,
         provider_stopped_early,
-    }
+    };
+    (outcome, uncertain)
 }
 
 fn validate_statically(context: &ValidationContext<'_, '_>) {

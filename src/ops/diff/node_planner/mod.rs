@@ -62,8 +62,9 @@ impl<'a> NodePlan<'a> {
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
             let shoot = shoots.get(&id);
             let is_known = |field: &mut FieldEdit| {
-                has_known_effect(field, snapshot.profile_for(object.item).is_ok())
-                    || shoot.is_some_and(|shoot| shoot.explains(&field.path))
+                !field.is_unknown_field
+                    && (has_known_effect(field, snapshot.profile_for(object.item).is_ok())
+                        || shoot.is_some_and(|shoot| shoot.explains(&field.path)))
             };
             details.other_edits.extend(fields.extract_if(.., is_known));
             if let Some(shoot) = shoot {
@@ -74,7 +75,9 @@ impl<'a> NodePlan<'a> {
                 && snapshot.has_shoots(object.item)
             {
                 let known: Vec<_> = fields
-                    .extract_if(.., |field| is_profile_field(&field.section))
+                    .extract_if(.., |field| {
+                        is_profile_field(&field.section) && !field.is_unknown_field
+                    })
                     .collect();
                 if !profiles.contains(&id) {
                     details.other_edits.extend(known);

@@ -2,11 +2,12 @@
 
 use super::Extension;
 use crate::base::finding::ErrorType;
-use crate::base::model::path::PathStep;
-use crate::base::model::schema::Type;
+use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
+use crate::base::release::GardenerRelease;
 use crate::base::yaml::NodeValue;
+use crate::gardener::field_standing::{FieldStanding, UnknownField, join_advice};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
@@ -122,6 +123,13 @@ impl ConfigDecoder {
         self.missing_header = reaction;
         self
     }
+}
+
+/// A field that older versions of an extension have at another path of the same configuration.
+pub(super) struct MovedField {
+    pub old: &'static str,
+    pub new: &'static str,
+    pub since: &'static str,
 }
 
 /// The sections of `spec.provider`. An old one is `None` if it is missing or does not decode.
@@ -254,6 +262,15 @@ impl Extension {
         }
         // The fields of another type would all be unknown.
         for problem in problems.iter().filter(|_| !is_other_type) {
+            let unknown = self.locate_unknown_field(section, config, problem);
+            if let Some(field) = &unknown {
+                let standing = config.collector.fields.classify(field);
+                if standing != FieldStanding::Rejected {
+                    let mut unchecked = config.collector.unchecked.borrow_mut();
+                    unchecked.push((field.clone(), standing));
+                    continue;
+                }
+            }
             let reaction = if replaced.is_some_and(|name| problem.field.after([name]).is_some()) {
                 Reaction::Warn
             } else if is_unknown_field(problem) {
@@ -261,9 +278,8 @@ impl Extension {
             } else {
                 decoder.wrong_type
             };
-            is_rejected |= reaction.apply(config, || {
-                report_problem(self.schema(section), config, problem)
-            });
+            is_rejected |=
+                reaction.apply(config, || report_problem(config, problem, unknown.as_ref()));
         }
         !is_rejected
     }
@@ -278,6 +294,21 @@ impl Extension {
             Some((node, schema)) => shape::check(cursor.tree(), node, schema),
             None => Vec::new(),
         }
+    }
+
+    /// Returns the field if `problem`, whose path starts at `config`, is an unknown one.
+    pub(super) fn locate_unknown_field(
+        &self,
+        section: ConfigSection,
+        config: ShootField<'_>,
+        problem: &ShapeProblem,
+    ) -> Option<UnknownField> {
+        let problem = ShapeProblem {
+            field: config.path().join(&problem.field),
+            ..problem.clone()
+        };
+        self.decoded_section(section, config.path())?
+            .to_unknown_field(&problem)
     }
 
     /// The required value of `kind` or `apiVersion`.
@@ -311,29 +342,33 @@ pub(super) fn find_missing_header(config: ShootField<'_>) -> impl Iterator<Item 
         .filter(move |name| can_have_header && config.get(name).is_empty())
 }
 
-pub(super) fn is_unknown_field(problem: &ShapeProblem) -> bool {
+fn is_unknown_field(problem: &ShapeProblem) -> bool {
     matches!(problem.kind, ShapeKind::UnknownField { .. })
 }
 
 fn report_problem<'a>(
-    schema: Option<&'static Type>,
     config: ShootField<'a>,
     problem: &ShapeProblem,
+    unknown: Option<&UnknownField>,
 ) -> ViolationHandle<'a> {
     let path = config.path().join(&problem.field);
     if config.is_unknown_at(&path) {
         return ViolationHandle::default();
     }
-    let (mut suggestion, mut help) = (None, None);
+    let (mut suggestion, mut help, mut release) = (None, None, String::new());
     let reason = match &problem.kind {
         ShapeKind::UnknownField { name, crowd, .. } => {
-            let parent = problem.field.parent().unwrap_or_default();
-            let names: Vec<_> = parent.steps().iter().filter_map(PathStep::name).collect();
-            suggestion = schema
+            suggestion = unknown
                 .filter(|_| !crowd)
-                .and_then(|schema| schema.at(&names))
-                .and_then(|owner| near(name, owner.fields.iter().map(|field| field.name)));
-            help = suggestion.map(|name| format!("did you mean `{name}`?"));
+                .and_then(|field| near(name, field.known_siblings()));
+            let advice = suggestion
+                .map(|name| format!("did you mean `{name}`?"))
+                .or_else(|| describe_move(unknown?));
+            let way_out = unknown.and_then(|field| config.collector.fields.describe_way_out(field));
+            if way_out.is_some() {
+                release = format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED);
+            }
+            help = join_advice(advice, way_out);
             "is not a known field"
         }
         ShapeKind::WrongType { expected, found } => {
@@ -354,7 +389,7 @@ fn report_problem<'a>(
     } else {
         format!("`{}`", problem.field)
     };
-    let predicate = format!("cannot be decoded: {subject} {reason}");
+    let predicate = format!("cannot be decoded: {subject} {reason}{release}");
     config
         .flag(UndecodableConfig, predicate)
         .remedy(suggestion.map(Remedy::RenameKey))
@@ -364,6 +399,19 @@ fn report_problem<'a>(
             violation.manifest_path = path;
             violation.help = help;
         })
+}
+
+fn describe_move(field: &UnknownField) -> Option<String> {
+    let extension = field.section.extension.and_then(Extension::find_provider)?;
+    let path = FieldPath::of(field.path.below(&field.section.path)?);
+    let moved = extension
+        .moved_fields
+        .iter()
+        .find(|moved| path == moved.old)?;
+    Some(format!(
+        "move it to `{}`, where it is since {}",
+        moved.new, moved.since
+    ))
 }
 
 fn describe_type(expected: ExpectedType) -> &'static str {

@@ -3,7 +3,7 @@
 
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny, Fail, Warn};
-use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::decoding::{ConfigDecoder, ConfigSection, MovedField, ProviderConfigs};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::Invalid;
 use crate::base::yaml::NodeValue;
@@ -43,6 +43,11 @@ pub(super) static METAL_EXTENSION: Extension = Extension {
             ..ConfigDecoder::strict(ConfigSection::Worker, Warn).without_header(Accept)
         },
     ],
+    moved_fields: &[MovedField {
+        old: "loadBalancerConfig.calicoBgpConfig",
+        new: "loadBalancerConfig.calicoConfig.calicoBgpConfig",
+        since: "October 2025",
+    }],
     validate: |context, extension| validate(context, extension, validate_ignition_secrets),
     ..Extension::DEFAULTS
 };

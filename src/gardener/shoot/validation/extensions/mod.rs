@@ -19,8 +19,10 @@ mod stackit;
 use super::context::ValidationContext;
 use super::field::ShootField;
 use super::violation::ValidationPhase;
+use crate::base::model::path::FieldPath;
 use crate::base::model::schema::Type;
-use decoding::ConfigDecoder;
+use crate::gardener::field_standing::DecodedSection;
+use decoding::{ConfigDecoder, MovedField};
 
 pub(crate) use decoding::ConfigSection;
 
@@ -44,6 +46,7 @@ pub(crate) struct Extension {
     pub name: &'static str,
     pub api_version: &'static str,
     decoders: &'static [ConfigDecoder],
+    moved_fields: &'static [MovedField],
     /// Runs the checks. Returns whether the webhook stops before it looks up machine images.
     validate: fn(&ValidationContext<'_, '_>, &'static Extension) -> bool,
     validates_workerless: bool,
@@ -58,6 +61,7 @@ impl Extension {
         name: "",
         api_version: "",
         decoders: &[],
+        moved_fields: &[],
         validate: |_, _| false,
         validates_workerless: false,
         defaults_network_type: false,
@@ -93,6 +97,19 @@ impl Extension {
 
     pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
         schemas::find_schema(self.name, section.kind())
+    }
+
+    /// Describes the configuration at `path`.
+    pub(crate) fn decoded_section(
+        &self,
+        section: ConfigSection,
+        path: FieldPath,
+    ) -> Option<DecodedSection> {
+        Some(DecodedSection {
+            path,
+            schema: self.schema(section)?,
+            extension: Some(self.name),
+        })
     }
 
     /// Whether an unknown field in a configuration is an error rather than a warning.

@@ -2,9 +2,11 @@
 
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny, Warn};
-use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, is_unknown_field};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::Invalid;
+use crate::base::model::shape::ShapeProblem;
+use crate::gardener::field_standing::FieldStanding;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::UUID;
@@ -77,7 +79,21 @@ fn decode_old_configs(context: &ValidationContext<'_, '_>, configs: &ProviderCon
     for section in [ConfigSection::Infrastructure, ConfigSection::ControlPlane] {
         let stored = old.provider.get(section.field());
         let problems = configs.extension.find_problems(section, stored);
-        if let Some(problem) = problems.iter().find(|problem| is_unknown_field(problem)) {
+        let is_rejected = |problem: &&ShapeProblem| {
+            let field = configs
+                .extension
+                .locate_unknown_field(section, stored, problem);
+            field.is_some_and(|field| match context.collector.fields.classify(&field) {
+                FieldStanding::Confirmed | FieldStanding::MaybeNewer => false,
+                // An update that removes the field suggests that it was a mistake.
+                FieldStanding::InBase => {
+                    let kept = context.collector.unchecked.borrow();
+                    kept.iter().all(|(kept, _)| kept.path != field.path)
+                }
+                FieldStanding::Rejected => true,
+            })
+        };
+        if let Some(problem) = problems.iter().find(is_rejected) {
             let predicate = format!(
                 "cannot be updated: the previous value has the unknown field `{}`",
                 problem.field

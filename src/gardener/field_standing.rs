@@ -1,0 +1,248 @@
+//! Decides whether a garden has a field that cpcap's tables lack
+//! (`docs/guide/gardener-releases.md#unknown-fields`).
+
+use crate::base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::model::schema::{self, Shape, Type};
+use crate::base::model::shape::{ShapeKind, ShapeProblem};
+use crate::base::model::spelling::near_miss;
+use crate::base::release::{GardenerRelease, ReleaseEffect};
+use crate::base::source::Span;
+use crate::base::yaml::{MappingEntry, NodeValue};
+use crate::gardener::release_fields::find_field_change;
+use crate::gardener::renamed_fields::find_rename;
+
+/// A part of an object that one component decodes.
+#[derive(Clone, Debug)]
+pub(crate) struct DecodedSection {
+    pub path: FieldPath,
+    pub schema: &'static Type,
+    /// `None` for the whole object, which the API server decodes.
+    pub extension: Option<&'static str>,
+}
+
+impl DecodedSection {
+    pub(crate) fn whole_object(kind: ObjectKind) -> Option<Self> {
+        Some(Self {
+            path: FieldPath::ROOT,
+            schema: schema::root(kind.as_str())?,
+            extension: None,
+        })
+    }
+
+    /// Returns the field if `problem`, whose path starts at the object, is an unknown one.
+    pub(crate) fn to_unknown_field(&self, problem: &ShapeProblem) -> Option<UnknownField> {
+        let ShapeKind::UnknownField { owner, crowd, .. } = problem.kind else {
+            return None;
+        };
+        Some(UnknownField {
+            section: self.clone(),
+            path: problem.field.clone(),
+            span: problem.span,
+            owner,
+            is_one_of_many: crowd,
+        })
+    }
+}
+
+/// A field that the schema of its section lacks.
+#[derive(Clone, Debug)]
+pub(crate) struct UnknownField {
+    pub section: DecodedSection,
+    /// The path from the root of the object.
+    pub path: FieldPath,
+    /// The span of the key.
+    pub span: Span,
+    owner: &'static str,
+    /// Whether the object has too many unknown fields to search for similar names.
+    is_one_of_many: bool,
+}
+
+impl UnknownField {
+    pub(crate) fn name(&self) -> &str {
+        self.path.last_name()
+    }
+
+    /// The names of the fields that may stand next to this one.
+    pub(crate) fn known_siblings(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let parent = self.path.parent().unwrap_or_default();
+        let mut steps = parent.below(&self.section.path).unwrap_or_default().iter();
+        let root = Shape::Object(self.section.schema);
+        let owner = steps.try_fold(root, |shape, step| match shape {
+            Shape::Object(owner) => Some(owner.field(step.name()?)?.shape),
+            Shape::List(inner) | Shape::Map(inner) => Some(*inner),
+            _ => None,
+        });
+        let fields = match owner {
+            Some(Shape::Object(owner)) => owner.fields,
+            _ => &[],
+        };
+        fields.iter().map(|field| field.name)
+    }
+
+    /// Whether the field is close enough to take the place of a missing one at `path`.
+    pub(crate) fn may_replace(&self, path: &FieldPath) -> bool {
+        let parent = self.path.parent().unwrap_or_default();
+        path.below(&parent)
+            .is_some_and(|rest| rest.len() == 1 || parent != self.section.path)
+    }
+
+    pub(crate) fn identify(&self, kind: ObjectKind, object: Cursor<'_>) -> ObjectField {
+        let metadata = object.field("metadata");
+        let namespace = kind
+            .namespaced()
+            .then(|| *metadata.field("namespace").string());
+        ObjectField {
+            field: FieldKey {
+                kind: kind.as_str(),
+                extension: self.section.extension,
+                owner: self.owner,
+                name: self.name().to_owned(),
+            },
+            namespace: namespace.unwrap_or_default().to_owned(),
+            object: (*metadata.field("name").string()).to_owned(),
+        }
+    }
+
+    /// Whether an API could have a field of this name.
+    fn has_plausible_name(&self) -> bool {
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        let name = self.name();
+        name.starts_with(|first: char| first.is_ascii_alphabetic()) && name.bytes().all(is_plain)
+    }
+}
+
+/// What is known about an unknown field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FieldStanding {
+    /// The settings declare it, or a stored object has it.
+    Confirmed,
+    /// The selected release may be newer than cpcap's tables.
+    MaybeNewer,
+    /// The old revision of the object has it too.
+    InBase,
+    Rejected,
+}
+
+/// Classifies the unknown fields of one object.
+#[derive(Clone, Copy)]
+pub(crate) struct FieldClassifier<'a> {
+    pub kind: ObjectKind,
+    pub object: Cursor<'a>,
+    pub release: GardenerRelease,
+    pub evidence: &'a FieldEvidence,
+}
+
+impl FieldClassifier<'_> {
+    pub(crate) fn classify(&self, field: &UnknownField) -> FieldStanding {
+        let names = field.path.steps().iter().filter_map(PathStep::name);
+        let names = names.flat_map(|name| name.split('.'));
+        if self.evidence.is_declared(self.kind.as_str(), &names) {
+            return FieldStanding::Confirmed;
+        }
+        let identity = field.identify(self.kind, self.object);
+        if let Some(change) = find_field_change(self.kind.as_str(), &field.path) {
+            // If a selected release has removed a stored field, the garden is about to be upgraded.
+            let is_upgrade = matches!(change.effect, ReleaseEffect::RemovesField(..))
+                && !self.release.is_assumed();
+            return match !is_upgrade && self.evidence.is_stored(&identity.field) {
+                true => FieldStanding::Confirmed,
+                false => FieldStanding::Rejected,
+            };
+        }
+        if self.is_exported_status(field) || self.evidence.is_stored(&identity.field) {
+            FieldStanding::Confirmed
+        } else if self.is_mistake(field) {
+            FieldStanding::Rejected
+        } else if self.release.is_newer_than_known() {
+            FieldStanding::MaybeNewer
+        } else if self.evidence.is_in_base(&identity) {
+            FieldStanding::InBase
+        } else {
+            FieldStanding::Rejected
+        }
+    }
+
+    /// Removes the unknown fields that the garden has, or may have, from the problems of a section.
+    pub(crate) fn retain_rejected(
+        &self,
+        section: &DecodedSection,
+        problems: &mut Vec<ShapeProblem>,
+    ) {
+        problems.retain(|problem| {
+            let field = section.to_unknown_field(problem);
+            field.is_none_or(|field| self.classify(&field) == FieldStanding::Rejected)
+        });
+    }
+
+    /// Explains how to get a rejected field accepted, unless it is evidently a mistake.
+    pub(crate) fn describe_way_out(&self, field: &UnknownField) -> Option<String> {
+        let is_newer = self.release.is_newer_than_known();
+        let is_declarable = field.has_plausible_name()
+            && ["spec", "status"].into_iter().any(|root| {
+                field
+                    .path
+                    .after([root])
+                    .is_some_and(|rest| !rest.is_empty())
+            });
+        // A newer release may have a field that resembles an older one.
+        if !is_declarable || !is_newer && self.is_mistake(field) {
+            return None;
+        }
+        let owner = match field.section.extension {
+            Some(_) => "your version of the extension",
+            None => "your Gardener",
+        };
+        let alternative = match is_newer {
+            true => "",
+            false => ", or set a newer `gardener-version`",
+        };
+        Some(format!(
+            "if {owner} has this field, add `extra-fields: {{{}: [\"{}\"]}}` to .cpcap.yaml{alternative}",
+            self.kind.as_str(),
+            field.path.pattern()
+        ))
+    }
+
+    /// Only controllers write the status of an object that has a UID.
+    fn is_exported_status(&self, field: &UnknownField) -> bool {
+        field.path.after(["status"]).is_some()
+            && self.object.field("metadata").field("uid").is_set()
+    }
+
+    /// Whether the field is a known one that is misspelled, outdated or misplaced beyond doubt.
+    fn is_mistake(&self, field: &UnknownField) -> bool {
+        if !field.has_plausible_name() || find_rename(field.owner, field.name()).is_some() {
+            return true;
+        }
+        let (tree, parent) = (self.object.tree(), field.path.parent().unwrap_or_default());
+        let map = self
+            .object
+            .node()
+            .and_then(|root| parent.find_node(tree, root));
+        let Some(map) = map.filter(|_| !field.is_one_of_many) else {
+            return false;
+        };
+        let is_list = |entry: MappingEntry| tree.value(entry.value) == NodeValue::Sequence;
+        let is_unwrapped_capability = field.section.extension.is_some()
+            && parent.last_name() == "capabilityFlavors"
+            && tree.get(map, field.name()).is_some_and(is_list);
+        let absent = field
+            .known_siblings()
+            .filter(|name| tree.get(map, name).is_none());
+        is_unwrapped_capability || near_miss(field.name(), absent).is_some()
+    }
+}
+
+/// Joins advice about a field with its [way out](FieldClassifier::describe_way_out).
+pub(crate) fn join_advice(advice: Option<String>, way_out: Option<String>) -> Option<String> {
+    match (advice, way_out) {
+        (Some(advice), Some(way_out)) if advice.ends_with('?') => {
+            Some(format!("{advice} Or, {way_out}"))
+        }
+        (Some(advice), Some(way_out)) => Some(format!("{advice}. Or, {way_out}")),
+        (advice, way_out) => advice.or(way_out),
+    }
+}

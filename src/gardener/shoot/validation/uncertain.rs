@@ -1,0 +1,124 @@
+//! An unknown field may replace a required one, or lift a restriction. So the other rules for a
+//! configuration that has one cannot claim that the extension rejects it.
+
+use std::collections::HashSet;
+
+use super::context::{ShootEnvironment, ValidationContext, ValidationRequest};
+use super::extensions::{self, ConfigSection};
+use super::violation::{ValidationPhase, Violation, ViolationKind};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::path::FieldPath;
+use crate::gardener::field_standing::{FieldStanding, UnknownField};
+
+/// A violation that an unknown field may void.
+#[derive(Debug)]
+pub(crate) struct UncertainViolation {
+    pub warning: Violation,
+    /// The name of that field.
+    pub unknown_field: String,
+}
+
+/// Removes the violations in configurations with unknown fields. Returns those worth a warning.
+pub(super) fn take_uncertain(
+    context: &ValidationContext<'_, '_>,
+    violations: &mut Vec<Violation>,
+) -> Vec<UncertainViolation> {
+    let fields = context.collector.unchecked.take();
+    if fields.is_empty() || violations.is_empty() {
+        return Vec::new();
+    }
+    let existing = find_existing_violations(context);
+    let mut uncertain = Vec::new();
+    violations.retain(|violation| {
+        let mut causes = fields
+            .iter()
+            .filter(|(field, _)| may_void(field, violation, context.request.new.manifest));
+        let Some((first, _)) = causes.clone().next() else {
+            return true;
+        };
+        let is_explained = match &existing {
+            _ if violation.kind == ViolationKind::ZoneWithoutSubnet
+                && violation.related.is_none() =>
+            {
+                true
+            }
+            Some(existing) if existing.contains(&identify(violation)) => true,
+            // The field was there before, so it is this update that causes the violation.
+            Some(_) if causes.all(|(_, standing)| *standing == FieldStanding::InBase) => {
+                return true;
+            }
+            Some(_) => false,
+            None => {
+                violation.value.is_none()
+                    && causes.any(|(field, _)| field.may_replace(&violation.manifest_path))
+            }
+        };
+        if !is_explained {
+            uncertain.push(UncertainViolation {
+                warning: Violation {
+                    phase: ValidationPhase::Warning,
+                    error_type: None,
+                    reported_path: violation.manifest_path.clone(),
+                    remedy: None,
+                    deferred: false,
+                    ..violation.clone()
+                },
+                unknown_field: first.name().to_owned(),
+            });
+        }
+        false
+    });
+    uncertain
+}
+
+/// Whether a violation rests on the configuration that has `field`.
+fn may_void(field: &UnknownField, violation: &Violation, shoot: Cursor<'_>) -> bool {
+    let config = &field.section.path;
+    let is_in_webhook = matches!(
+        violation.phase,
+        ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation
+    );
+    let refers_to_config = || {
+        let related = violation.related.filter(|related| !related.in_old_shoot)?;
+        let node = config.find_node(shoot.tree(), shoot.node()?)?;
+        let range = shoot.tree().span(node).range();
+        Some(range.contains(&related.span.range().start))
+    };
+    is_in_webhook
+        && match violation.kind {
+            ViolationKind::UndecodableConfig => false,
+            // A whole configuration is compared as JSON, whatever its fields mean.
+            ViolationKind::Immutable if violation.manifest_path == *config => false,
+            ViolationKind::ZoneWithoutSubnet => {
+                config.last_name() == ConfigSection::Infrastructure.field()
+            }
+            _ => {
+                violation.manifest_path.below(config).is_some() || refers_to_config() == Some(true)
+            }
+        }
+}
+
+/// The provider violations of the Shoot that an update replaces.
+fn find_existing_violations(
+    context: &ValidationContext<'_, '_>,
+) -> Option<HashSet<(FieldPath, String)>> {
+    let request = ValidationRequest {
+        new: context.request.old?,
+        old: None,
+        is_stored: true,
+        ..context.request
+    };
+    let environment = ShootEnvironment {
+        run_profile_check: None,
+        ..context.environment
+    };
+    let collector = request.build_collector();
+    let context = collector
+        .isolate(|| ValidationContext::new(request, context.profile, environment, &collector));
+    extensions::run_webhooks(&context);
+    Some(collector.take().iter().map(identify).collect())
+}
+
+fn identify(violation: &Violation) -> (FieldPath, String) {
+    (violation.manifest_path.pattern(), violation.message.clone())
+}

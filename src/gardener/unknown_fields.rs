@@ -1,0 +1,140 @@
+//! Finds the fields that cpcap does not know, in an object and in the configurations that it holds
+//! for extensions.
+
+use crate::base::config::Preview;
+use crate::base::field_evidence::ObjectField;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
+use crate::base::model::path::FieldPath;
+use crate::base::model::shape::{self, ShapeProblem};
+use crate::base::release::GardenerRelease;
+use crate::base::yaml;
+use crate::gardener::field_standing::{DecodedSection, UnknownField};
+use crate::gardener::provider::checks::Decoding;
+use crate::gardener::provider::header::ConfigHeader;
+use crate::gardener::shoot::validation::{ConfigSection, Extension};
+use crate::gardener::{provider, release_fields};
+
+/// Lists the fields of an object that `release` and the extensions are not known to have.
+pub(crate) fn find_unknown_fields(
+    kind: ObjectKind,
+    object: Cursor<'_>,
+    release: GardenerRelease,
+    preview: Preview,
+) -> Vec<UnknownField> {
+    let (tree, Some(root)) = (object.tree(), object.node()) else {
+        return Vec::new();
+    };
+    let mut fields = Vec::new();
+    let mut add = |section: &DecodedSection, problems: &[ShapeProblem]| {
+        fields.extend(
+            problems
+                .iter()
+                .filter_map(|problem| section.to_unknown_field(problem)),
+        );
+    };
+    if let Some(section) = DecodedSection::whole_object(kind) {
+        let mut problems = match preview.worker_capabilities {
+            true => shape::check_with_preview(tree, root, section.schema),
+            false => shape::check(tree, root, section.schema),
+        };
+        release_fields::adjust_problems(release, kind.as_str(), object, &mut problems);
+        add(&section, &problems);
+    }
+    let configs = match kind {
+        ObjectKind::Shoot => list_shoot_configs(object),
+        _ => Vec::from_iter(find_profile_config(object)),
+    };
+    for section in configs {
+        if let Some(node) = section.path.find_node(tree, root) {
+            let mut problems = shape::check(tree, node, section.schema);
+            for problem in &mut problems {
+                problem.field = section.path.clone().join(&problem.field);
+            }
+            add(&section, &problems);
+        }
+    }
+    fields
+}
+
+/// Visits the fields in a text that the oldest or the newest release lacks.
+pub(crate) fn scan_text(text: &str, visit: &mut dyn FnMut(ObjectField)) {
+    // An export can be large, so its documents are parsed one at a time.
+    let ends = memchr::memmem::find_iter(text.as_bytes(), b"\n---").map(|position| position + 1);
+    let mut start = 0;
+    for end in ends.chain([text.len()]) {
+        let part = &text[std::mem::replace(&mut start, end)..end];
+        for document in &yaml::read(part) {
+            for content in classify_document(&document.tree, part) {
+                let DocumentContent::Object(object) = content else {
+                    continue;
+                };
+                let cursor = Cursor::new(&document.tree, part, object.node);
+                for release in [GardenerRelease::OLDEST, GardenerRelease::NEWEST] {
+                    for field in
+                        find_unknown_fields(object.kind, cursor, release, Preview::default())
+                    {
+                        visit(field.identify(object.kind, cursor));
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// A NamespacedCloudProfile has no type, and a landscape may run an extension under another name,
+/// so the `apiVersion` of a configuration identifies its extension too.
+fn find_profile_config(profile: Cursor<'_>) -> Option<DecodedSection> {
+    let spec = profile.field("spec");
+    let config = spec.field("providerConfig");
+    let api_version = *config.field("apiVersion").string();
+    let mut providers = provider::ALL.iter().copied();
+    let provider = provider::find(*spec.field("type").string())
+        .or_else(|| providers.find(|provider| provider.api_version == api_version))
+        .filter(|provider| config.is_set() && provider.checks.decoding != Decoding::Lenient)?;
+    Some(DecodedSection {
+        path: "spec.providerConfig".into(),
+        schema: ConfigHeader::read(config).named_type(provider)?,
+        extension: Some(provider.name),
+    })
+}
+
+fn list_shoot_configs(shoot: Cursor<'_>) -> Vec<DecodedSection> {
+    let spec = shoot.field("spec");
+    let (provider, networking) = (spec.field("provider"), spec.field("networking"));
+    let of_provider = Extension::find_provider(*provider.field("type").string());
+    let of_network = Extension::find_network(*networking.field("type").string());
+    let mut configs = Vec::new();
+    let mut add = |section: ConfigSection,
+                   parent: Cursor<'_>,
+                   path: FieldPath,
+                   by_type: Option<&'static Extension>| {
+        let config = parent.field(section.field());
+        let api_version = *config.field("apiVersion").string();
+        let by_header = || Extension::all().find(|extension| extension.api_version == api_version);
+        if config.is_set()
+            && let Some(extension) = by_type.or_else(by_header)
+        {
+            configs.extend(extension.decoded_section(section, path.field(section.field())));
+        }
+    };
+    for section in [ConfigSection::Infrastructure, ConfigSection::ControlPlane] {
+        add(section, provider, "spec.provider".into(), of_provider);
+    }
+    for (index, pool) in provider
+        .field("workers")
+        .list(|pool| pool)
+        .iter()
+        .enumerate()
+    {
+        let path = FieldPath::from("spec.provider.workers").index(index);
+        add(ConfigSection::Worker, *pool, path, of_provider);
+    }
+    add(
+        ConfigSection::Network,
+        networking,
+        "spec.networking".into(),
+        of_network,
+    );
+    configs
+}

@@ -1,0 +1,28 @@
+//! Collects the evidence for fields that cpcap does not know.
+
+use super::LoadedConfig;
+use crate::analysis::landscape::InputFile;
+use crate::base::source::Sources;
+use crate::gardener::unknown_fields::scan_text;
+
+/// Records the declared fields of a landscape and its old revision in `sources`. If there is an
+/// `old` revision, the `context` belongs to it too.
+pub(crate) fn configure_fields(
+    config: Option<&LoadedConfig>,
+    landscape: Option<&str>,
+    old: &[InputFile],
+    context: &[InputFile],
+    sources: &mut Sources,
+) {
+    let mut declared = Vec::new();
+    if let Some(config) = config {
+        declared.clone_from(&config.file.extra_fields);
+        let mut landscapes = config.file.landscapes.iter();
+        if let Some(own) = landscapes.find(|own| landscape == Some(own.name.as_str())) {
+            declared.extend_from_slice(&own.extra_fields);
+        }
+    }
+    let context = context.iter().filter(|_| !old.is_empty());
+    let base: Vec<_> = old.iter().chain(context).map(|input| input.file).collect();
+    sources.set_field_evidence(declared, &base, scan_text);
+}
