@@ -19,6 +19,7 @@ pub mod separators;
 pub(crate) mod shoot_counts;
 mod stored_order;
 mod templates;
+mod unchecked_fields;
 pub mod unreadable_fields;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -46,6 +47,7 @@ use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
+use crate::gardener::field_standing::DecodedSection;
 use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 
@@ -224,20 +226,6 @@ impl<'t> DecodedObject<'t> {
     /// The Gardener release that the object is validated against.
     pub(crate) fn release(&self) -> GardenerRelease {
         self.source.release()
-    }
-
-    /// The unknown fields that a Gardener release which is newer than cpcap may have. They are not
-    /// in `shape`, because the API server may accept them.
-    pub(crate) fn possibly_newer_fields(&self, preview: Preview) -> Vec<ShapeProblem> {
-        if !self.release().is_newer_than_known() || self.source.is_stored() {
-            return Vec::new();
-        }
-        let mut problems = check_shape(self.document, &self.object, preview);
-        if self.patch.is_some() {
-            kustomize::remove_directive_problems(&mut problems);
-        }
-        problems.retain(|problem| may_be_newer_field(self.object.kind, problem));
-        problems
     }
 
     /// Decodes the Shoot fields that depend on the profile. The result is not cached.
@@ -680,12 +668,6 @@ fn check_shape(
         .map_or_else(Vec::new, |root| check(&document.tree, object.node, root))
 }
 
-/// Whether a field is unknown, as opposed to known to have been removed.
-fn may_be_newer_field(kind: ObjectKind, problem: &ShapeProblem) -> bool {
-    matches!(problem.kind, ShapeKind::UnknownField { .. })
-        && release_fields::find_field_change(kind.as_str(), &problem.field).is_none()
-}
-
 fn decode_object<'t>(
     file: &'t ParsedFile<'t>,
     document: &'t YamlDocument<'t>,
@@ -707,8 +689,9 @@ fn decode_object<'t>(
     // The server that stored the object may be newer than cpcap.
     if file.source.is_stored() {
         shape.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
-    } else if file.source.release().is_newer_than_known() {
-        shape.retain(|problem| !may_be_newer_field(object.kind, problem));
+    } else if let Some(section) = DecodedSection::whole_object(object.kind) {
+        unchecked_fields::build_classifier(file.source, object.kind, cursor)
+            .retain_rejected(&section, &mut shape);
     }
     let body = ObjectSpec::read(object.kind, cursor);
     let rejected = RejectedFields::from_problems(&shape);

@@ -1,5 +1,6 @@
 //! Source files, byte spans, and lazily computed lines and columns.
 
+mod field_evidence;
 mod line_origins;
 mod revisions;
 mod substitution;
@@ -11,6 +12,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::base::deployment::{Deployment, OwnedObjectKey};
 use crate::base::encoding::FileEncoding;
+use crate::base::field_evidence::FieldEvidence;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use line_origins::{FilePosition, LineOrigins};
@@ -133,6 +135,7 @@ pub struct Source {
     root: Option<String>,
     text: Arc<String>,
     release: GardenerRelease,
+    pub(crate) field_evidence: FieldEvidence,
     encoding: FileEncoding,
     searched: bool,
     is_escaped: bool,
@@ -342,6 +345,7 @@ impl Source {
             is_confidential: self.is_confidential,
             substitution: self.substitution,
             release: self.release,
+            field_evidence: self.field_evidence.clone(),
             stored: self.stored.clone(),
             superseded: self.superseded.clone(),
             with_manifest: self.with_manifest.clone(),
@@ -602,10 +606,13 @@ impl Sources {
         }
     }
 
-    /// Applies the selected release. Without one, a copy of another run's file keeps its release.
+    /// Applies the selected release and evidence. Without them, a copy of another run's file keeps its own.
     fn adopt(&self, mut source: Source) -> Source {
         if self.deployment.release != GardenerRelease::default() {
             source.release = self.deployment.release;
+        }
+        if !self.deployment.field_evidence.is_empty() {
+            source.field_evidence = self.deployment.field_evidence.clone();
         }
         source
     }

@@ -72,6 +72,10 @@ impl LintComparison {
                 (false, true) => result.errors.push(finding),
                 (false, false) => result.warnings.push(finding),
                 (true, true) => result.existing.push(finding),
+                // The API server may reject the edited object because of such a field.
+                (true, false) if finding.rule == rules::schema::unknown_field::RULE.name => {
+                    result.existing.push(finding);
+                }
                 (true, false) => result.unlisted += 1,
             }
         }
