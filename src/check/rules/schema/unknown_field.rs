@@ -161,7 +161,8 @@ fn report(
         Some(_) => format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED),
         None => String::new(),
     };
-    let with_way_out = |advice: String| join_advice(Some(advice), way_out).unwrap_or_default();
+    let with_way_out =
+        |advice: String| join_advice(Some(advice), way_out.clone()).unwrap_or_default();
     let message = format!(
         "{owner} has no field `{name}`{release}: {}",
         describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
@@ -236,6 +237,8 @@ fn report(
             "valid fields here: {}",
             messages::quoted_list(fields())
         ));
+    } else if help.is_empty() && way_out.is_some() {
+        help.push_str("check its spelling and position");
     } else {
         help.push_str("remove it here");
     }

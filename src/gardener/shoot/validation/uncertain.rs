@@ -28,7 +28,7 @@ pub(super) fn take_uncertain(
         return Vec::new();
     }
     let existing = find_existing_violations(context);
-    let mut uncertain = Vec::new();
+    let (mut uncertain, count) = (Vec::new(), violations.len());
     violations.retain(|violation| {
         let mut causes = fields
             .iter()
@@ -68,23 +68,38 @@ pub(super) fn take_uncertain(
         }
         false
     });
+    // The webhook reaches its later stages unless an earlier error remains.
+    let mut remaining = violations
+        .iter()
+        .filter(|violation| is_in_webhook(violation));
+    if violations.len() < count && remaining.all(|violation| violation.deferred) {
+        for violation in violations
+            .iter_mut()
+            .filter(|violation| is_in_webhook(violation))
+        {
+            violation.deferred = false;
+        }
+    }
     uncertain
+}
+
+fn is_in_webhook(violation: &Violation) -> bool {
+    matches!(
+        violation.phase,
+        ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation
+    )
 }
 
 /// Whether a violation rests on the configuration that has `field`.
 fn may_void(field: &UnknownField, violation: &Violation, shoot: Cursor<'_>) -> bool {
     let config = &field.section.path;
-    let is_in_webhook = matches!(
-        violation.phase,
-        ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation
-    );
     let refers_to_config = || {
         let related = violation.related.filter(|related| !related.in_old_shoot)?;
         let node = config.find_node(shoot.tree(), shoot.node()?)?;
         let range = shoot.tree().span(node).range();
         Some(range.contains(&related.span.range().start))
     };
-    is_in_webhook
+    is_in_webhook(violation)
         && match violation.kind {
             ViolationKind::UndecodableConfig => false,
             // A whole configuration is compared as JSON, whatever its fields mean.

@@ -358,12 +358,13 @@ fn report_problem<'a>(
     let (mut suggestion, mut help, mut release) = (None, None, String::new());
     let reason = match &problem.kind {
         ShapeKind::UnknownField { name, crowd, .. } => {
+            let moved = unknown.and_then(describe_move);
             suggestion = unknown
-                .filter(|_| !crowd)
+                .filter(|_| !crowd && moved.is_none())
                 .and_then(|field| near(name, field.known_siblings()));
             let advice = suggestion
                 .map(|name| format!("did you mean `{name}`?"))
-                .or_else(|| describe_move(unknown?));
+                .or(moved);
             let way_out = unknown.and_then(|field| config.collector.fields.describe_way_out(field));
             if way_out.is_some() {
                 release = format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED);
