@@ -1,11 +1,16 @@
-//! Reads the API server's feature gates from the `Garden` resources of gardener-operator.
+//! Reads what gardener-operator knows about the API server: its feature gates from the `Garden`
+//! resources, and its version from the `gardener-info` ConfigMap.
 
-use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::{InputFile, parse_files};
+use crate::analysis::neighbors::object::{CONFIG_MAP, list_objects};
 use crate::base::config::gate_names;
 use crate::base::model::cursor::Cursor;
+use crate::base::release::GardenerRelease;
 use crate::base::source::{Place, Sources};
 use crate::base::yaml;
 
+pub(crate) const INFO_NAME: &str = "gardener-info";
+pub(crate) const INFO_NAMESPACE: &str = "gardener-system-public";
 const API_GROUP: &str = "operator.gardener.cloud/";
 const GATES_PATH: [&str; 5] = [
     "spec",
@@ -68,6 +73,47 @@ pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<
         }
     }
     gates
+}
+
+/// The version in a stored `gardener-info` ConfigMap.
+pub(crate) struct PublishedVersion {
+    /// `None` if the ConfigMap has no version that cpcap understands.
+    pub release: Option<GardenerRelease>,
+    pub place: Place,
+}
+
+/// Reads the first export that has the ConfigMap. A manifest does not count, because a pull request
+/// can edit it unnoticed.
+pub(crate) fn read_published_version(
+    sources: &Sources,
+    inputs: &[InputFile],
+) -> Option<PublishedVersion> {
+    let exports = &sources.deployment().stored_files;
+    let may_have_version = |input: &&InputFile| {
+        let source = sources.get(input.file);
+        exports.contains(&input.file.0)
+            && !source.has_stored_shoots()
+            && memchr::memmem::find(source.text().as_bytes(), INFO_NAMESPACE.as_bytes()).is_some()
+    };
+    inputs.iter().filter(may_have_version).find_map(|input| {
+        let files = parse_files(sources, &[*input]);
+        let info = files.iter().flat_map(list_objects).find(|object| {
+            (object.kind, object.namespace, object.name) == (CONFIG_MAP, INFO_NAMESPACE, INFO_NAME)
+        })?;
+        let data = info.get("data.gardenerAPIServer");
+        Some(PublishedVersion {
+            release: parse_published_version(data.string().value),
+            place: info.place(data.at()),
+        })
+    })
+}
+
+fn parse_published_version(text: &str) -> Option<GardenerRelease> {
+    let documents = yaml::read(text);
+    let tree = &documents.first()?.tree;
+    let version = Cursor::new(tree, text, tree.root()?).field("version");
+    // A development build has a suffix, such as `-dev`.
+    version.string().split(['-', '+']).next()?.parse().ok()
 }
 
 fn is_garden(object: Cursor<'_>) -> bool {

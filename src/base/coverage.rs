@@ -19,6 +19,8 @@ pub(crate) const MISSING_NAMESPACE: &str = "input/missing-namespace";
 pub(crate) const PLACEHOLDER: &str = "input/placeholder";
 /// The code of a note about the other placeholders in a changed object. It is no gap.
 pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
+/// The code of a finding about a changed object that `--server-dry-run` has no answer for.
+pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -52,6 +54,7 @@ pub(crate) enum CoverageGap {
     PartialFleet,
     /// A removed entry is used by objects that the change deletes, and that may still exist.
     PendingDeletion,
+    NoDryRun,
     UnanalyzedField,
     ChangedPolicy,
 }
@@ -67,6 +70,7 @@ impl CoverageGap {
             UNDEPLOYED_EDIT | EXPORT_DIFFERS => Some(Self::UnknownStoredState),
             MISSING_NAMESPACE => Some(Self::UndeterminedValue),
             PLACEHOLDER => Some(Self::Placeholder),
+            NO_DRY_RUN => Some(Self::NoDryRun),
             _ => None,
         }
     }
@@ -79,6 +83,7 @@ impl CoverageGap {
             Self::MissingProfile
             | Self::UndeterminedValue
             | Self::Placeholder
+            | Self::NoDryRun
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion => {

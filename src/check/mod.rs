@@ -4,6 +4,7 @@
 pub mod apply;
 pub mod fix;
 pub mod lint;
+pub(crate) mod neighbors;
 #[doc(hidden)]
 pub mod rules;
 #[doc(hidden)]

@@ -8,6 +8,9 @@ use serde::Serialize;
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 
+/// The code of a finding about a removed object that Shoots still depend on.
+pub(crate) const DELETED_IN_USE: &str = "check/deleted-in-use";
+
 /// What the check did with a changed file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]

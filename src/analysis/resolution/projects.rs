@@ -1,23 +1,26 @@
-//! Finds the Project that owns a namespace.
+//! Finds the name of the project that owns a namespace.
 
-use std::collections::BTreeMap;
+use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::{Landscape, OtherDocument, OtherKind};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::API_VERSION;
-use crate::base::yaml::template;
+use crate::analysis::landscape::{Landscape, ParsedFile};
+use crate::analysis::neighbors::object::{InputObject, PROJECT, SHOOT, list_objects, literal};
 
-/// The names of the Projects in the input, by their `spec.namespace`.
+const PROJECT_LABEL: &str = "project.gardener.cloud/name";
+
+/// The names of the projects that the input shows, by namespace.
 #[derive(Debug, Default)]
-pub(crate) struct ProjectNames<'a>(BTreeMap<&'a str, &'a str>);
+pub(crate) struct ProjectNames<'a>(HashMap<&'a str, &'a str>);
 
 impl<'a> ProjectNames<'a> {
-    /// If several Projects claim a namespace, the shortest name is kept: it rejects the fewest Shoots.
     pub(crate) fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
-        let mut names = BTreeMap::new();
-        let documents = landscapes.iter().flat_map(|landscape| &landscape.others);
-        let projects = documents.filter_map(find_projects).flatten();
-        for (namespace, name) in projects.filter_map(read_project) {
+        let files = landscapes.iter().flat_map(|landscape| landscape.files());
+        Self::from_files(files.copied())
+    }
+
+    /// If a namespace has several names, the shortest is kept: it rejects the fewest Shoots.
+    pub(crate) fn from_files(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
+        let mut names = HashMap::new();
+        for (namespace, name) in files.flat_map(list_objects).filter_map(read_project) {
             let kept = names.entry(namespace).or_insert(name);
             if name.len() < kept.len() {
                 *kept = name;
@@ -29,31 +32,39 @@ impl<'a> ProjectNames<'a> {
     pub(crate) fn find(&self, namespace: &str) -> Option<&'a str> {
         self.0.get(namespace).copied()
     }
+
+    /// The namespaces whose project is known.
+    pub(crate) fn list_namespaces(&self) -> HashSet<String> {
+        self.0
+            .keys()
+            .map(|&namespace| namespace.to_owned())
+            .collect()
+    }
 }
 
-/// Returns the Projects in a document, which may be a ProjectList.
-fn find_projects<'a>(other: &OtherDocument<'a>) -> Option<Vec<Cursor<'a>>> {
-    let OtherKind::Foreign(object) = &other.what else {
-        return None;
+/// Returns a namespace and the name of its project, if an object shows both.
+fn read_project(object: InputObject<'_>) -> Option<(&str, &str)> {
+    let (namespace, name) = match object.kind {
+        PROJECT if object.is_neighbor => (
+            literal(object.get("spec.namespace"))?,
+            literal(object.get("metadata.name"))?,
+        ),
+        "Namespace" => {
+            let label = object.get("metadata.labels").field(PROJECT_LABEL);
+            (object.name, literal(label)?)
+        }
+        // A manifest may have been copied from another project, together with its status.
+        SHOOT if object.is_neighbor && object.source.is_stored() => {
+            (object.namespace, read_project_name(object)?)
+        }
+        _ => return None,
     };
-    if object.api_version.value != Some(API_VERSION) {
-        return None;
-    }
-    let tree = &other.document.tree;
-    let mut steps = object.prefix.steps().iter();
-    let node = steps.try_fold(tree.root()?, |node, step| step.node(tree, node))?;
-    let root = Cursor::new(tree, other.text, node);
-    match object.kind? {
-        "Project" => Some(vec![root]),
-        "ProjectList" => Some(root.field("items").list(|item| item).value),
-        _ => None,
-    }
+    (!namespace.is_empty()).then_some((namespace, name))
 }
 
-/// Returns the namespace and name of a Project, if both are known.
-fn read_project(project: Cursor<'_>) -> Option<(&str, &str)> {
-    let name = *project.field("metadata").field("name").string();
-    let namespace = *project.field("spec").field("namespace").string();
-    let is_known = !name.is_empty() && !namespace.is_empty() && template(name).is_none();
-    is_known.then_some((namespace, name))
+/// Reads the project's name from the technical ID of a Shoot, `shoot--PROJECT--NAME`.
+pub(crate) fn read_project_name(shoot: InputObject<'_>) -> Option<&str> {
+    let id = shoot.get("status.technicalID").string().value;
+    let rest = id.strip_prefix("shoot--")?.strip_suffix(shoot.name)?;
+    rest.strip_suffix("--").filter(|name| !name.is_empty())
 }

@@ -77,6 +77,9 @@ pub(super) fn merge_fields<'a>(
                 }
             }
         }
+        if mode == ApplyMode::Server {
+            field_conflict::report_owned_fields(manifest, previous.cursor(), &mut conflicts);
+        }
         if let Some(last_applied) = last_applied.filter(|_| request.kind() == ObjectKind::Shoot) {
             let shoots = [previous.cursor(), last_applied];
             findings = repopulate_fields(&mut overlay, manifest, shoots, mode);

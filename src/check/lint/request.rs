@@ -6,10 +6,12 @@ use super::{LintOutcome, check_snapshot, summarize_findings};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
+use crate::check::neighbors::{NeighborScope, check_neighbors};
 
 /// The files to lint, by role.
 #[derive(Clone, Copy)]
@@ -23,6 +25,8 @@ pub(crate) struct LintRequest<'a> {
     /// A precomputed pairing of `input` and `old`.
     pub pairing: Option<&'a KnownPairing<'a>>,
     pub settings: &'a Settings,
+    /// What Shoots are checked against, if that is more than the files above.
+    pub neighbors: Option<&'a Neighbors<'a>>,
 }
 
 /// The objects of a lint run, paired with their old revisions.
@@ -50,6 +54,7 @@ impl<'a> LintRequest<'a> {
             old: &[],
             pairing: None,
             settings,
+            neighbors: None,
         }
     }
 
@@ -110,6 +115,28 @@ impl<'a> LintRequest<'a> {
             exports: &exports,
         };
         revise(&update, &mut checked.findings);
+        checked
+            .findings
+            .extend(self.check_neighbors(&manifests.input));
         summarize_findings(checked, &snapshot, &stored, &pairs, settings)
+    }
+
+    fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Finding> {
+        let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
+        let (objects, scope) = (input.items.iter(), NeighborScope::Files(&files));
+        if let Some(neighbors) = self.neighbors {
+            return check_neighbors(objects, neighbors, scope);
+        }
+        // The context may have another copy of a file in the input.
+        let paths: HashSet<_> = self.input.iter().map(|file| file.source.path()).collect();
+        let mut context = self.context.to_vec();
+        context.retain(|file| !paths.contains(file.source.path()));
+        let [current, base] = [self.input, self.old].map(|files| [files, &context[..]].concat());
+        let base = (!self.old.is_empty()).then_some(&base[..]);
+        check_neighbors(
+            objects,
+            &Neighbors::new(self.sources, &current, base),
+            scope,
+        )
     }
 }

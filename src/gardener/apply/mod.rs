@@ -1,6 +1,7 @@
 //! How the stored object differs from its manifest, and what `kubectl apply` does about it.
 
 mod catch_up;
+mod conflicts;
 mod defaults;
 mod merge;
 mod overlay;
@@ -10,6 +11,7 @@ mod size;
 mod versions;
 
 pub(crate) use catch_up::{ObjectForms, PendingEdits, find_pending_edits};
+pub(crate) use conflicts::{FieldConflict, find_applier, find_conflicts};
 pub(crate) use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
 pub(crate) use merge::{LAST_APPLIED, RepeatedKey, merge_key, repeated_keys, retained_fields};
 pub(crate) use overlay::FieldOverlay;

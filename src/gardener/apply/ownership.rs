@@ -5,9 +5,9 @@ use serde_json::Value as Json;
 use crate::base::model::cursor::Cursor;
 
 /// Every complete manifest sets one of these, and a controller that adds entries sets none.
-const IDENTIFYING_FIELDS: [&str; 3] = ["f:type", "f:parent", "f:region"];
+pub(super) const IDENTIFYING_FIELDS: [&str; 3] = ["f:type", "f:parent", "f:region"];
 /// The deployers that patch an object instead of using server-side apply.
-const PATCHING_DEPLOYERS: [&str; 5] = [
+pub(super) const PATCHING_DEPLOYERS: [&str; 5] = [
     "argocd-application-controller",
     "argocd-controller",
     "helm",

@@ -9,6 +9,7 @@ use crate::analysis::impact::AffectedPool;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
+use crate::ops::changed_files::DELETED_IN_USE;
 
 /// The errors and risks of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
@@ -148,6 +149,9 @@ fn classify_error<'a>(
             FailureKind::RemovedInUse(EntryName::new(entry)),
             &removal.pools,
         );
+    }
+    if error.rule == DELETED_IN_USE {
+        return (FailureKind::DeletedInUse, &[]);
     }
     let mut rejections = assessment.comparison.diff.refused.iter();
     if rejections.any(|rejection| (rejection.rule, rejection.place) == (error.rule, error.place)) {

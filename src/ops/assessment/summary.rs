@@ -110,10 +110,15 @@ impl Summary {
     /// Counts a change to `file`, which configures the check and belongs to no landscape.
     pub(crate) fn record_policy_change(&mut self, file: &str) {
         self.record(Category::Policy, false);
+        self.record_gap(CoverageGap::ChangedPolicy, file.to_owned());
+    }
+
+    /// Rules out a green verdict, without failing the command.
+    pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
         if let Some(coverage) = &mut self.coverage {
             coverage.extend([RecordedGap {
-                kind: CoverageGap::ChangedPolicy,
-                subject: file.to_owned(),
+                kind,
+                subject,
                 fails: false,
             }]);
         }

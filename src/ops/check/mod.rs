@@ -1,19 +1,25 @@
 //! The computation behind `cpcap check`: lints a revision and compares it with its base.
 
 mod base_findings;
+mod dry_run;
+mod neighbors;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::{Gates, RuleSelection, Settings};
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
-use crate::ops::diff::{Comparison, Revisions, compare_with_base};
+use crate::ops::assessment::{Assessment, Category, LandscapePolicy};
+use crate::ops::diff::{Comparison, DryRunResult, Revisions, ServerDryRun, compare_with_base};
 
 pub(crate) use new_findings::LintComparison;
 
@@ -29,6 +35,47 @@ pub(crate) struct CheckRequest<'a> {
     pub base_gates: Gates,
     /// The lowest severity at which a new finding fails the check.
     pub deny: Severity,
+    /// Set if the API server is to be asked about the changed objects.
+    pub dry_run: Option<&'a ServerDryRun<'a>>,
+}
+
+/// What a check finds besides the comparison of profiles and Shoots.
+pub(crate) struct ChangeFindings {
+    lint: LintComparison,
+    /// One for each changed object of another kind that a Shoot depends on.
+    neighbor_edits: Vec<(Category, Finding)>,
+    /// One for each changed object, if there was a dry run.
+    pub dry_run: Option<Vec<DryRunResult>>,
+}
+
+impl ChangeFindings {
+    /// Assesses the change together with these findings.
+    pub(crate) fn assess<'a>(
+        self,
+        comparison: &'a Comparison<'a>,
+        sources: &Sources,
+        policy: LandscapePolicy<'a>,
+    ) -> Assessment<'a> {
+        let errors = comparison.diff.refused.iter().chain(&self.lint.errors);
+        let failing: BTreeSet<_> = errors.map(|error| error.subject.clone()).collect();
+        let mut assessment = self.lint.assess(comparison, sources, policy);
+        assessment.summary.changed_objects += self.neighbor_edits.len();
+        for (category, finding) in self.neighbor_edits {
+            let subject = &finding.subject;
+            if category == Category::Gap {
+                let name = format!("{} {}", subject.kind(), subject.qualified());
+                let summary = &mut assessment.summary;
+                summary.record_gap(CoverageGap::UndeterminedValue, name);
+            }
+            if category != Category::Routine || !failing.contains(subject) {
+                assessment.add_findings(category, [finding]);
+            }
+        }
+        let results = self.dry_run.iter().flatten();
+        let notes = results.filter_map(|result| dry_run::describe_disagreement(result, sources));
+        assessment.add_findings(Category::Advice, notes);
+        assessment
+    }
 }
 
 /// Lints and compares the revisions, and passes the results to `report`.
@@ -36,7 +83,7 @@ pub(crate) struct CheckRequest<'a> {
 /// Unchanged files are parsed once. They are linted against the base only if they have an error.
 pub(crate) fn check_change<T>(
     request: CheckRequest<'_>,
-    report: impl FnOnce(&Comparison<'_>, LintComparison) -> T,
+    report: impl FnOnce(&Comparison<'_>, ChangeFindings) -> T,
 ) -> T {
     let CheckRequest {
         sources, settings, ..
@@ -69,7 +116,10 @@ pub(crate) fn check_change<T>(
 
     // Lint rules consult the users of a profile only to tell what a Gardener upgrade breaks.
     let is_upgrade = sources.deployment().previous_release.is_some();
-    let lint = |files: Vec<&ParsedFile<'_>>, others: Vec<&ParsedFile<'_>>, settings: &Settings| {
+    let lint = |files: Vec<&ParsedFile<'_>>,
+                others: Vec<&ParsedFile<'_>>,
+                neighbors: &Neighbors<'_>,
+                settings: &Settings| {
         let others: Vec<&ParsedFile<'_>> = others
             .into_iter()
             .chain(
@@ -78,9 +128,24 @@ pub(crate) fn check_change<T>(
                     .filter(|file| is_upgrade || !file.source.has_stored_shoots()),
             )
             .collect();
-        LintRequest::new(sources, &files, &others, settings).run()
+        let request = LintRequest {
+            neighbors: Some(neighbors),
+            ..LintRequest::new(sources, &files, &others, settings)
+        };
+        request.run()
     };
-    let mut outcome = lint(new.iter().collect(), Vec::new(), settings);
+    let (mut outcome, neighbor_edits) = {
+        let kept = new.iter().filter(|file| shared.contains(&file.file));
+        let base: Vec<_> = old.iter().chain(kept).chain(&context).collect();
+        let current: Vec<_> = new.iter().chain(&context).collect();
+        let neighbors = Neighbors::new(sources, &current, Some(&base));
+        let outcome = lint(new.iter().collect(), Vec::new(), &neighbors, settings);
+        (
+            outcome,
+            neighbors::list_changed_neighbors(&neighbors, request.deny),
+        )
+    };
+    let known_projects = ProjectNames::from_files(new.iter().chain(&context)).list_namespaces();
     let upgrade = take_release_findings(request, &mut outcome.findings);
     let (changed, unchanged): (Vec<_>, Vec<_>) = new
         .into_iter()
@@ -102,7 +167,9 @@ pub(crate) fn check_change<T>(
                 level: Severity::Note,
                 ..settings.clone()
             };
-            lint(files, others, &settings).findings
+            let base: Vec<_> = old.iter().chain(&unchanged).chain(&context).collect();
+            let neighbors = Neighbors::new(sources, &base, None);
+            lint(files, others, &neighbors, &settings).findings
         },
     );
 
@@ -125,11 +192,23 @@ pub(crate) fn check_change<T>(
         baseline: None,
         ..settings.clone()
     };
-    compare_with_base(revisions, &unsuppressed, |compared, existing| {
-        comparison.account_for_operations(request, &compared.diff);
-        comparison.reconcile(compared, existing, sources);
-        report(compared, comparison)
-    })
+    compare_with_base(
+        revisions,
+        &unsuppressed,
+        request.dry_run,
+        |compared, existing| {
+            comparison.account_for_operations(request, &compared.diff, &known_projects);
+            comparison.reconcile(compared, existing, sources);
+            let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
+            comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());
+            let findings = ChangeFindings {
+                dry_run,
+                lint: comparison,
+                neighbor_edits,
+            };
+            report(compared, findings)
+        },
+    )
 }
 
 /// Removes and returns the findings that a change of `gardener-version` causes, in any file.

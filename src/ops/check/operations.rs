@@ -10,6 +10,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
 use crate::check::lint::lint_with_context;
+use crate::check::rules::shoot::name_too_long;
 use crate::ops::diff::{ChangeState, Diff};
 
 /// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
@@ -22,7 +23,13 @@ const CREATE_ONLY: &str = "a new Shoot could no longer use this value. The exist
 type ObjectName = (FileId, String);
 
 impl LintComparison {
-    pub(super) fn account_for_operations(&mut self, request: CheckRequest<'_>, diff: &Diff<'_>) {
+    /// `known_projects` are the namespaces whose project has a known name.
+    pub(super) fn account_for_operations(
+        &mut self,
+        request: CheckRequest<'_>,
+        diff: &Diff<'_>,
+        known_projects: &HashSet<String>,
+    ) {
         let (mut added, mut sent) = (HashSet::new(), HashSet::new());
         for object in diff
             .objects
@@ -39,6 +46,12 @@ impl LintComparison {
         }
         let mut warnings = self.take_errors_of_other_requests(request, &sent);
         warnings.extend(find_creation_warnings(request, &added));
+        // That warning guesses the name of the project.
+        warnings.retain(|warning| {
+            let namespace = warning.subject.namespace.as_ref();
+            warning.rule != name_too_long::RULE.name
+                || namespace.is_none_or(|namespace| !known_projects.contains(namespace))
+        });
         self.add_new(warnings, request.deny);
     }
 

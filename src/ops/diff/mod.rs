@@ -6,6 +6,7 @@ mod added_profiles;
 mod changed;
 mod comparison;
 mod deletions;
+mod dry_run;
 mod edited_value;
 mod field_edits;
 mod findings;
@@ -14,6 +15,7 @@ mod inherited;
 mod missing_profiles;
 mod missing_shoots;
 mod namespaces;
+mod neighbors;
 mod node_planner;
 mod nodes;
 mod objects;
@@ -44,6 +46,10 @@ use crate::check::apply::{MaterializedObjects, OutdatedExports, Store};
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use dry_run::{
+    DRY_RUN_ACCEPTED, DryRunAnswer, DryRunFailure, DryRunOutcome, DryRunRequest, DryRunResult,
+    DryRunVerb, ServerDryRun, is_refutable,
+};
 pub(crate) use edited_value::FieldEdit;
 pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
@@ -162,19 +168,26 @@ pub(crate) fn compare_revisions<T>(
     consume: impl FnOnce(&Comparison<'_>) -> T,
 ) -> T {
     let extent = ComparisonExtent::Deployment;
-    compare(revisions, settings, extent, |comparison, _| {
+    compare(revisions, settings, extent, None, |comparison, _| {
         consume(comparison)
     })
 }
 
 /// Like [`compare_revisions`], but takes the old revision as deployed. The problems that it already
-/// has in untouched objects are passed separately.
+/// has in untouched objects are passed separately. A `dry_run` corrects the simulation.
 pub(crate) fn compare_with_base<T>(
     revisions: Revisions<'_>,
     settings: &Settings,
+    dry_run: Option<&ServerDryRun<'_>>,
     consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
 ) -> T {
-    compare(revisions, settings, ComparisonExtent::Change, consume)
+    compare(
+        revisions,
+        settings,
+        ComparisonExtent::Change,
+        dry_run,
+        consume,
+    )
 }
 
 /// The readable objects of two revisions, and how they correspond.
@@ -198,6 +211,7 @@ fn compare<T>(
     mut revisions: Revisions<'_>,
     settings: &Settings,
     extent: ComparisonExtent,
+    dry_run: Option<&ServerDryRun<'_>>,
     consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
 ) -> T {
     let sources = revisions.sources;
@@ -260,7 +274,7 @@ fn compare<T>(
         unreadable,
         namespace_gaps,
     };
-    analyze_pairs(paired, settings, extent, consume)
+    analyze_pairs(paired, settings, extent, dry_run, consume)
 }
 
 /// Applies the change to the simulated API server, and computes its impacts.
@@ -268,6 +282,7 @@ fn analyze_pairs<T>(
     paired: PairedRevisions<'_>,
     settings: &Settings,
     extent: ComparisonExtent,
+    dry_run: Option<&ServerDryRun<'_>>,
     consume: impl FnOnce(&Comparison<'_>, Vec<Finding>) -> T,
 ) -> T {
     let (sources, pairs, is_selected) = (paired.sources, paired.pairs, paired.is_selected);
@@ -288,6 +303,10 @@ fn analyze_pairs<T>(
     let shadowed =
         shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
     findings.extend(shadowed);
+    findings.extend(neighbors::find_rejections(&paired, settings));
+    if let Some(dry_run) = dry_run {
+        dry_run.review(&paired, &changes, &exports, settings, &mut findings);
+    }
     let (mut rejected, unknown, notes) = findings::partition_findings(findings);
     let mut gaps = InputGaps { unknown, notes };
     let mut open = open_questions::find_unpaired_objects(paired.ambiguous, is_selected);

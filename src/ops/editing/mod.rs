@@ -80,14 +80,19 @@ impl EditedFiles {
         consume: impl FnOnce(&Assessment<'_>) -> T,
     ) -> T {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
-        compare_with_base(self.parse_revisions(inputs), settings, |comparison, _| {
-            consume(&Assessment::new(
-                comparison,
-                &self.sources,
-                policy,
-                ExitPolicy::Edit,
-            ))
-        })
+        compare_with_base(
+            self.parse_revisions(inputs),
+            settings,
+            None,
+            |comparison, _| {
+                consume(&Assessment::new(
+                    comparison,
+                    &self.sources,
+                    policy,
+                    ExitPolicy::Edit,
+                ))
+            },
+        )
     }
 
     fn parse_revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {

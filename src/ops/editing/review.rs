@@ -60,6 +60,7 @@ impl EditedFiles {
             settings,
             base_gates: settings.gates,
             deny: request.deny,
+            dry_run: None,
         };
         check_change(check, |comparison, lint| {
             let assessment = lint.assess(comparison, sources, request.policy);

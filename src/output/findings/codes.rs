@@ -20,8 +20,8 @@ const OTHER: CodeDescription = row(
 const CODES: &[CodeDescription] = &[
     row(
         "check/deleted-in-use",
-        "A profile is deleted while it is in use.",
-        "Move its Shoots and NamespacedCloudProfiles to another profile first. `cpcap uses` lists them.",
+        "An object is deleted while it is in use.",
+        "Change the Shoots and NamespacedCloudProfiles that use it first. For a profile, `cpcap uses` lists them.",
     ),
     row(
         "check/denied",
@@ -29,9 +29,24 @@ const CODES: &[CodeDescription] = &[
         "Revert the change, or remove its kind from `--deny-impact`.",
     ),
     row(
+        "check/dry-run-accepted",
+        "The API server accepts an object that cpcap expected it to reject.",
+        "The server's answer counts, unless the error depends on another object of the change.",
+    ),
+    row(
+        "check/dry-run-rejected",
+        "The API server rejects the object in a dry run.",
+        "The message quotes the server's reason.",
+    ),
+    row(
         "check/duplicate-object",
         "An object is defined more than once.",
         "Rename or remove one of the definitions. Otherwise the last one to be applied overwrites the others.",
+    ),
+    row(
+        "check/no-dry-run",
+        "A dry run cannot confirm a changed object.",
+        "The simulation decides. The message says why the object was not sent, or which other change it depends on.",
     ),
     row(
         "check/nodes",

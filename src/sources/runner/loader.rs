@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use super::stored::{NamedPaths, load_stored_objects};
+use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
@@ -158,6 +158,11 @@ impl<'a> Loader<'a> {
             loaded
         });
         self.complete(landscapes.collect(), io)
+    }
+
+    /// Returns a client for the cluster that `--live` reads.
+    pub(crate) fn create_dry_run_client(&self, io: &Io<'_>) -> DryRunClient {
+        DryRunClient::new(&self.request.options.stored, io)
     }
 
     /// Fails if the largest manifest of a work tree cannot be read into memory.

@@ -2,32 +2,41 @@
 
 use super::LoadedConfig;
 use super::args::GateArgs;
-use crate::analysis::garden::{GardenGate, read_garden_gates};
+use crate::analysis::garden::{GardenGate, INFO_NAME, read_garden_gates, read_published_version};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::{GATES, Gates, gate_names, known_gate};
 use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult};
 
+/// Returns the release that the flags or the configuration file select, if they do.
+pub(crate) fn chosen_release(
+    args: &GateArgs,
+    config: Option<&LoadedConfig>,
+) -> Option<GardenerRelease> {
+    let flag = args.release.gardener_version;
+    flag.or_else(|| config?.file.gardener_release)
+}
+
 /// Returns the release that the flags or the configuration file select.
 pub(crate) fn selected_release(args: &GateArgs, config: Option<&LoadedConfig>) -> GardenerRelease {
-    args.release
-        .gardener_version
-        .or_else(|| config?.file.gardener_release)
-        .unwrap_or(GardenerRelease::ASSUMED)
+    chosen_release(args, config).unwrap_or(GardenerRelease::ASSUMED)
 }
 
 /// Records the release and the Shoot gates in `sources`. Returns the other gates and any warnings.
 ///
-/// Flags override the configuration file, which overrides a Garden in `inputs`.
+/// Flags override the configuration file, which overrides a Garden or `gardener-info` in `inputs`.
 pub(crate) fn configure_server(
     args: &GateArgs,
     config: Option<&LoadedConfig>,
     inputs: &[InputFile],
     sources: &mut Sources,
 ) -> CliResult<(Gates, Vec<String>)> {
-    let release = selected_release(args, config);
-    let mut warnings = Vec::from_iter(release.range_notice());
+    let mut warnings = Vec::new();
+    let release = chosen_release(args, config)
+        .or_else(|| find_published_release(inputs, sources, &mut warnings))
+        .unwrap_or(GardenerRelease::ASSUMED);
+    warnings.extend(release.range_notice());
     let mut chosen: Vec<(&str, bool)> = Vec::new();
     if let Some(config) = config {
         for gate in &config.file.feature_gates {
@@ -60,6 +69,21 @@ pub(crate) fn configure_server(
         sources.deployment_mut().set_gate(name, enabled);
     }
     Ok((gates, warnings))
+}
+
+fn find_published_release(
+    inputs: &[InputFile],
+    sources: &Sources,
+    warnings: &mut Vec<String>,
+) -> Option<GardenerRelease> {
+    let published = read_published_version(sources, inputs)?;
+    if published.release.is_none() {
+        warnings.push(format!(
+            "{}: ignoring {INFO_NAME}, which has no Gardener version; set it with --gardener-version",
+            sources.place_of(published.place)
+        ));
+    }
+    published.release
 }
 
 /// Returns the value of a gate if a Garden sets it and all Gardens agree.

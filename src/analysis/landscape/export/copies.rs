@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
+use super::document::NEIGHBOR_KINDS;
 use super::section::ExportSection;
 use super::unused_fields::{ROTATION, UNUSED_FIELDS};
 use super::{Export, ExportFile, ExportWarning, ExportedObject, StoredObject};
@@ -199,6 +200,7 @@ struct FileResult {
     objects: Vec<StoredObject>,
     warnings: Vec<ExportWarning>,
     has_profile_or_shoot: bool,
+    has_neighbor: bool,
     outdated: usize,
 }
 
@@ -209,11 +211,12 @@ pub(crate) fn merge_files(
 ) -> Result<Vec<Export>, ConflictingCopies> {
     let (mut names, mut results, mut copies) = (Vec::new(), Vec::new(), Vec::new());
     for (file, (name, ExportFile { objects, warnings })) in files.into_iter().enumerate() {
-        let mut kinds = objects.iter().map(|object| object.key.kind);
+        let kinds = || objects.iter().map(|object| object.key.kind);
         names.push(name);
         results.push(FileResult {
             warnings,
-            has_profile_or_shoot: kinds.any(|kind| ObjectKind::from_name(kind).is_some()),
+            has_profile_or_shoot: kinds().any(|kind| ObjectKind::from_name(kind).is_some()),
+            has_neighbor: kinds().any(|kind| NEIGHBOR_KINDS.contains(&kind)),
             ..FileResult::default()
         });
         copies.extend(
@@ -245,6 +248,7 @@ pub(crate) fn merge_files(
             let is_exported = rival.object.state.uid.and(copy.object.state.uid).is_some();
             if let Err(reason) = outcome
                 && (is_exported || rival.file == copy.file)
+                && !NEIGHBOR_KINDS.contains(&copy.object.key.kind)
             {
                 return Err(ConflictingCopies::new(&copy, rival, &names, reason));
             }
@@ -254,14 +258,18 @@ pub(crate) fn merge_files(
     for ObjectCopy { file, object } in kept {
         results[file].objects.push(object);
     }
+    // Other kinds may be exported to a file of their own.
+    let has_objects = results.iter().any(|result| result.has_profile_or_shoot);
+    for result in &mut results {
+        if !(result.has_profile_or_shoot || result.has_neighbor && has_objects) {
+            result.warnings.push(ExportWarning::NoObjects);
+        }
+    }
     Ok(results.into_iter().map(FileResult::into_export).collect())
 }
 
 impl FileResult {
     fn into_export(mut self) -> Export {
-        if !self.has_profile_or_shoot {
-            self.warnings.push(ExportWarning::NoObjects);
-        }
         if let count @ 1.. = self.outdated {
             self.warnings.push(ExportWarning::OutdatedCopies { count });
         }

@@ -14,6 +14,19 @@ use crate::base::yaml::{NodeId, NodeValue, ProblemKind, YamlDocument};
 
 /// The kinds that are kept besides the three: they have feature gates and the owners of Shoots.
 const RELATED_KINDS: [&str; 2] = ["Garden", "Project"];
+/// The kinds that Shoots are checked against.
+pub(super) const NEIGHBOR_KINDS: [&str; 4] = [
+    "ConfigMap",
+    "ControllerRegistration",
+    "CredentialsBinding",
+    "SecretBinding",
+];
+/// A ConfigMap is kept only if it has one of these. Gardens have several others for each Shoot.
+const CONFIG_MAP_MARKERS: [&str; 3] = [
+    "audit.k8s.io/",
+    "AuthenticationConfiguration",
+    "gardenerAPIServer",
+];
 const LIST_FIELDS: [&str; 4] = ["apiVersion", "kind", "metadata", "items"];
 
 /// A parsed document, and where its text is in the export.
@@ -204,6 +217,7 @@ impl<'a> ObjectCollector<'a> {
             (self.has_manifest)(&build_key(kind.as_str(), namespace.clone(), name.clone()))
         };
         let keeps_all_fields = match kind {
+            Some(kind) if NEIGHBOR_KINDS.contains(&kind) => false,
             Some(kind) => ObjectKind::from_name(kind).is_none_or(is_applied),
             // Without a namespace, it may turn out to be one of the related kinds.
             None => namespace.is_empty() || ObjectKind::ALL.into_iter().any(is_applied),
@@ -263,7 +277,9 @@ impl<'a> ObjectCollector<'a> {
             return Err(missing("metadata.name"));
         }
         let kinds = ObjectKind::ALL.map(ObjectKind::as_str);
-        let related = RELATED_KINDS.into_iter().find(|related| *related == kind);
+        let mut related = RELATED_KINDS.into_iter().chain(NEIGHBOR_KINDS);
+        let related = related.find(|related| *related == kind);
+        let has_marker = |marker: &&str| object.text.as_str().contains(marker);
         let kind = match ObjectKind::from_name(&kind) {
             Some(_) if api_version == API_VERSION && !object.has_spec => {
                 return Err(missing("spec"));
@@ -275,6 +291,9 @@ impl<'a> ObjectCollector<'a> {
             }
             None if is_gardener && near(&kind, kinds).is_some() => {
                 return Err(ExportError::UnsupportedType { line });
+            }
+            None if kind == "ConfigMap" => {
+                related.filter(|_| group.is_none() && CONFIG_MAP_MARKERS.iter().any(has_marker))
             }
             _ => related.filter(|_| is_gardener),
         };
@@ -299,7 +318,8 @@ fn is_known_list_kind(kind: &str) -> bool {
 }
 
 fn build_key(kind: &'static str, mut namespace: String, name: String) -> OwnedObjectKey {
-    if !ObjectKind::from_name(kind).is_some_and(ObjectKind::namespaced) {
+    let is_namespaced = ObjectKind::from_name(kind).is_some_and(ObjectKind::namespaced);
+    if !is_namespaced && !NEIGHBOR_KINDS.contains(&kind) {
         namespace.clear();
     }
     OwnedObjectKey {

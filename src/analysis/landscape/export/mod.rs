@@ -62,7 +62,7 @@ impl StoredObject {
 /// The objects that one file or cluster contributes.
 pub(crate) struct Export {
     pub shoots: ExportSection,
-    /// The profiles, Gardens and Projects.
+    /// The profiles, and the objects of other kinds that cpcap reads.
     pub profiles: ExportSection,
     pub objects: Vec<ExportedObject>,
     pub warnings: Vec<ExportWarning>,

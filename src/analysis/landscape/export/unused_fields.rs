@@ -25,7 +25,6 @@ pub(super) const UNUSED_FIELDS: &[&[&str]] = &[
     &["status", "lastOperation", "lastUpdateTime"],
     &["status", "lastOperation", "progress"],
     &["status", "observedGeneration"],
-    &["status", "technicalID"],
     &["status", "uid"],
 ];
 /// Unused too, unless a rotation is in progress.

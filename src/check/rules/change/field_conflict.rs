@@ -1,16 +1,18 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::Finding;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::version::Version;
 use crate::check::rules::FindingBuilder;
-use crate::gardener::apply::VersionField;
+use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
 
 rule!(
     "change/field-conflict",
     Admission,
     Error,
     Apply,
-    "Server-side apply would overwrite a version that another field manager has set."
+    "Server-side apply would overwrite a field that another field manager has set."
 );
 
 pub(crate) fn report(
@@ -38,4 +40,49 @@ pub(crate) fn report(
         .value(field.managed_path())
         .help(help);
     RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports the conflicts that the `managedFields` of `stored` show. The versions of a Shoot are left
+/// to [`report`], which also works without them.
+pub(crate) fn report_owned_fields(
+    manifest: &DecodedObject<'_>,
+    stored: Cursor<'_>,
+    out: &mut Vec<Finding>,
+) {
+    for conflict in find_conflicts(stored, manifest.cursor()) {
+        let path = &conflict.path;
+        let is_version = manifest.object.kind == ObjectKind::Shoot
+            && path.last_name() == "version"
+            && [["spec", "kubernetes"], ["spec", "provider"]]
+                .into_iter()
+                .any(|section| path.after(section).is_some());
+        if !is_version && !manifest.unread.hides(path) {
+            RULE.reporter_of(manifest, out).report(describe(&conflict));
+        }
+    }
+}
+
+fn describe(conflict: &FieldConflict<'_>) -> FindingBuilder {
+    let (wanted, manager) = (conflict.wanted, quoted(conflict.manager));
+    let values = wanted
+        .optional_string()
+        .zip(*conflict.stored.optional_string());
+    let (span, reason) = match values {
+        Some((new, old)) => (
+            wanted.span(),
+            format!(
+                "the manifest sets {}, but the field manager {manager} has set {}",
+                quoted(new),
+                quoted(old)
+            ),
+        ),
+        None => (
+            wanted.at(),
+            format!("the field manager {manager} has set a different value"),
+        ),
+    };
+    let message = format!("server-side apply fails with a conflict: {reason}");
+    FindingBuilder::new(span, &conflict.path, message)
+        .value(&conflict.path)
+        .help("omit the field, or set the stored value. To overwrite it, apply with `--force-conflicts`")
 }

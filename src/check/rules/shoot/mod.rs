@@ -12,11 +12,12 @@ pub(super) mod bad_profile_reference;
 pub(super) mod bad_rollout_budget;
 mod blocked_update;
 pub(crate) mod cannot_be_updated;
-mod conflicting_settings;
+pub(crate) mod conflicting_settings;
 mod contradicting_profile_name;
 mod deprecated_default_image;
 mod deprecated_setting;
 pub(super) mod disabled_in_place_updates;
+pub(crate) mod domain_in_use;
 pub(super) mod duplicate_name;
 mod duplicate_value;
 pub(crate) mod failing_maintenance;
@@ -28,6 +29,7 @@ pub(super) mod inactive_kubernetes_version;
 pub(super) mod incompatible_machine_image;
 mod inferred_architecture;
 pub(super) mod internal_provider_config;
+pub(crate) mod invalid_config_map;
 mod invalid_network_range;
 mod invalid_operation;
 mod invalid_provider_config;
@@ -44,12 +46,12 @@ mod malformed_value;
 pub(super) mod malformed_volume;
 pub(super) mod missing_profile;
 pub(super) mod missing_value;
-mod name_too_long;
+pub(crate) mod name_too_long;
 pub(super) mod no_artifact;
 pub(super) mod no_default_image;
 pub(super) mod no_room_for_system_components;
 pub(super) mod node_limit_exceeded;
-pub(super) mod other_provider_type;
+pub(crate) mod other_provider_type;
 mod overdue_rotation;
 pub(super) mod pinned_control_plane_zones;
 pub(super) mod repeated_zone;
@@ -73,6 +75,7 @@ pub(super) mod unknown_region;
 pub(super) mod unknown_volume_type;
 pub(super) mod unknown_zone;
 pub(super) mod unmet_kubelet_constraint;
+pub(crate) mod unregistered_type;
 pub(super) mod unresolvable_kubernetes_version;
 pub(super) mod unsupported_cri;
 pub(super) mod unsupported_value;
@@ -153,6 +156,9 @@ pub static RULES: &[&Rule] = &[
     &too_many_volumes::RULE,
     &invalid_provider_config::RULE,
     &unchecked_extension::RULE,
+    &unregistered_type::RULE,
+    &domain_in_use::RULE,
+    &invalid_config_map::RULE,
     &invalid_operation::RULE,
     &blocked_update::RULE,
     &deprecated_setting::RULE,

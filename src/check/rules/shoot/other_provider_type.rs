@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A Shoot's provider type differs from that of its profile."
+    "A Shoot's provider type differs from that of its profile or binding."
 );
 
 pub(crate) fn report(view: &ErrorView<'_>, profile: &str, span: Span) -> FindingBuilder {

@@ -34,6 +34,14 @@ pub(in crate::cli) struct CheckArgs {
     pub rendered: Vec<PathBuf>,
     #[command(flatten)]
     pub input: InputArgs,
+    /// Also send each changed profile and Shoot to the API server as a dry run.
+    ///
+    /// Needs --live, and write permission on these objects, although nothing is stored. Such
+    /// credentials are unsafe in a CI job that an untrusted pull request can modify. Where the
+    /// server and cpcap disagree about an object, the server wins, unless the object depends on
+    /// another one in the change.
+    #[arg(long, requires = "live", help_heading = "Input")]
+    pub server_dry_run: bool,
 
     /// Output format, optionally written to a file.
     ///
@@ -71,7 +79,7 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
   1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
-  2  The usage or input is invalid, or a git or render command failed
+  2  The usage or input is invalid, or a git, render or kubectl command failed
 
 Examples:
   cpcap check

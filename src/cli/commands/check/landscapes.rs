@@ -11,6 +11,7 @@ use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::Definitions;
 use crate::ops::check::{CheckRequest, check_change};
+use crate::ops::diff::{DryRunRequest, ServerDryRun};
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
 use crate::sources::reader::InputReader;
@@ -63,6 +64,9 @@ impl LandscapeCheck<'_> {
             })
             .collect();
         let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        let client = loader.create_dry_run_client(io);
+        let send = |request: &DryRunRequest| client.send(request);
+        let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&send));
         for (loaded, duplicates) in landscapes.iter_mut().zip(duplicates) {
             // What a rejected copy would do to the original is only a consequence of that error.
             loaded
@@ -78,13 +82,20 @@ impl LandscapeCheck<'_> {
                 base_gates,
                 settings: &loaded.settings,
                 deny,
+                dry_run: dry_run.as_ref(),
             };
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
-            check_change(request, |comparison, lint| {
-                let mut assessment = lint.assess(comparison, sources, policy);
+            check_change(request, |comparison, findings| {
+                if let Some(results) = &findings.dry_run {
+                    report.add_dry_run(results);
+                }
+                let mut assessment = findings.assess(comparison, sources, policy);
                 assessment.add_duplicates(duplicates);
                 report.add_landscape(&assessment, sources)
             })?;
+            if let Some(failure) = dry_run.as_ref().and_then(ServerDryRun::take_failure) {
+                return Err(failure.into());
+            }
         }
         let sources = landscapes.swap_remove(0).sources;
         Ok(CheckResult {
@@ -131,8 +142,12 @@ fn configure_base(
         &args.settings.gates,
     );
     let inputs = [&loaded.old[..], &loaded.context].concat();
-    let base = configure_server(flags, reader.config(), &inputs, &mut loaded.sources.clone());
-    let release = selected_release(flags, reader.config());
+    let mut sources = loaded.sources.clone();
+    let base = configure_server(flags, reader.config(), &inputs, &mut sources);
+    let release = match base {
+        Ok(_) => sources.deployment().release,
+        Err(_) => selected_release(flags, reader.config()),
+    };
     let deployment = loaded.sources.deployment_mut();
     deployment.previous_release = (release != deployment.release).then_some(release);
     base.map_or(loaded.settings.gates, |(gates, _)| gates)

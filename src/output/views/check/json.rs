@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::CheckReport;
+use super::dry_run::DryRunJson;
 use crate::base::source::Sources;
 use crate::ops::assessment::Verdict;
 use crate::ops::changed_files::ChangedFile;
@@ -42,6 +43,9 @@ pub(crate) struct CheckJson<'a> {
     landscapes: &'a [LandscapeJson],
     /// The files that the change adds, modifies or deletes.
     files: &'a [ChangedFile],
+    /// The changed profiles and Shoots, with the API server's answers. Only with `--server-dry-run`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    server_dry_run: Option<&'a [DryRunJson]>,
 }
 
 /// The overall result.
@@ -106,6 +110,7 @@ impl CheckReport {
                 .collect(),
             landscapes: &self.landscapes,
             files: &self.files,
+            server_dry_run: self.dry_run.as_deref(),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The report of `cpcap check`, which combines the assessments of all landscapes.
 
+mod dry_run;
 mod files;
 mod headline;
 mod json;
@@ -12,6 +13,7 @@ use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::{Assessment, Category, Failures, Summary};
 use crate::ops::changed_files::ChangedFile;
+use crate::ops::diff::DryRunResult;
 use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
     self, ChangeMatrix, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
@@ -30,6 +32,8 @@ pub(crate) struct CheckReport {
     pub summary: Summary,
     /// What was done with each changed file.
     pub files: Vec<ChangedFile>,
+    /// `None` without `--server-dry-run`.
+    dry_run: Option<Vec<dry_run::DryRunJson>>,
     expand: bool,
     has_json: bool,
     findings: Vec<ReportFinding>,
@@ -102,6 +106,11 @@ impl CheckReport {
             diff: comparison.transpose()?.unwrap_or_default(),
         });
         Ok(())
+    }
+
+    pub(crate) fn add_dry_run(&mut self, results: &[DryRunResult]) {
+        let known = self.dry_run.get_or_insert_default();
+        known.extend(results.iter().map(dry_run::DryRunJson::new));
     }
 
     /// Points out that the change modifies `file`, which configures the check itself.

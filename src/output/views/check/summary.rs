@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::dry_run::describe_dry_run;
 use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::ops::assessment::{Category, Verdict};
@@ -60,6 +61,8 @@ impl CheckReport {
         if self.rendered.is_some() {
             report.coverage.push(SOURCES_NOT_SEEN.to_owned());
         }
+        let dry_run = self.dry_run.as_deref();
+        report.coverage.extend(dry_run.map(describe_dry_run));
         report.entries = entries;
         report
     }

@@ -79,6 +79,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::MissingProfile
         | CoverageGap::UndeterminedValue
         | CoverageGap::Placeholder
+        | CoverageGap::NoDryRun
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
@@ -108,6 +109,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::PendingDeletion => {
             format!("the users of {subject} must be deleted first")
         }
+        CoverageGap::NoDryRun => format!("the API server has not confirmed {subject}"),
         CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
         CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),
     }

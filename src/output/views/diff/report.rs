@@ -19,6 +19,7 @@ use crate::base::source::Sources;
 use crate::check::rules;
 use crate::gardener::nodes::NodeAction;
 use crate::ops::assessment::{AssessedItem, Assessment, Category, EditKey, ItemContent};
+use crate::ops::changed_files::DELETED_IN_USE;
 use crate::ops::diff::{
     ChangeState, ComparedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
 };
@@ -257,7 +258,8 @@ impl<'a> ReportContext<'a> {
             });
             entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
             entry.location = self.sources.place_of(finding.place);
-            entry.add_detail("rule", Some(finding.rule.to_owned()));
+            let rule = (category != Category::Routine).then(|| finding.rule.to_owned());
+            entry.add_detail("rule", rule);
         }
         entry
     }
@@ -329,7 +331,7 @@ impl<'a> ReportContext<'a> {
                 let title = messages::object_title(object, self.sources);
                 let user = object.lost.all().next().map(DecodedObject::name_at);
                 let message = format!("{title} is deleted but still in use");
-                let code = "check/deleted-in-use";
+                let code = DELETED_IN_USE;
                 wrap(object_finding(code, object.item, user, message))
             }
             ItemContent::Change(object, change) => {

@@ -7,6 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use super::relay::StderrRelay;
+use crate::analysis::garden::{INFO_NAME, INFO_NAMESPACE};
 use crate::analysis::landscape::export::{ExportError, ExportReader};
 use crate::base::model::object::GROUP;
 use crate::host::Io;
@@ -46,6 +47,46 @@ impl LiveError {
             self,
             Self::Kubectl { error: ProcessError::Failed(stderr), .. } if stderr.contains("(Forbidden)")
         )
+    }
+
+    /// Whether the object or its kind does not exist.
+    fn is_absent(&self) -> bool {
+        match self {
+            Self::Kubectl {
+                error: ProcessError::Failed(stderr),
+                ..
+            } => stderr.contains("(NotFound)") || stderr.contains("have a resource type"),
+            Self::Output(ExportError::OnlyOtherKinds | ExportError::Empty) => true,
+            _ => false,
+        }
+    }
+}
+
+/// How to run the user's kubectl.
+pub(super) struct KubectlOptions {
+    context: Option<String>,
+    variables: Vec<(&'static str, String)>,
+    pub timeout: Duration,
+}
+
+impl KubectlOptions {
+    pub(super) fn new(args: &StoredArgs, io: &Io<'_>) -> Self {
+        let names = ["PATH", "HOME", "KUBECONFIG"].into_iter();
+        Self {
+            context: args.kube_context.clone(),
+            variables: names
+                .filter_map(|name| Some((name, (io.env)(name)?)))
+                .collect(),
+            timeout: Duration::from_secs(args.live_timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
+        }
+    }
+
+    pub(super) fn build_command(&self, arguments: Vec<String>) -> Command {
+        let mut command = Command::new("kubectl");
+        command.args(arguments);
+        command.args(self.context.iter().map(|name| format!("--context={name}")));
+        command.envs(self.variables.iter().cloned());
+        command
     }
 }
 
@@ -91,6 +132,8 @@ impl std::error::Error for LiveError {}
 /// What a command needs from the cluster.
 pub(super) struct LiveQuery<'a> {
     pub needs_shoots: bool,
+    /// Whether no flag or setting gives the Gardener version.
+    pub needs_version: bool,
     pub manifest_namespaces: BTreeSet<&'a str>,
 }
 
@@ -132,9 +175,38 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
         }
     }
 
-    /// Reads the profiles, and the Shoots if they are needed. Returns the namespaces whose Shoots
-    /// were read, unless they are all.
+    /// Reads what the query needs. Returns the namespaces whose Shoots were read, unless they are
+    /// all.
     pub(super) fn read(&mut self, query: &LiveQuery<'_>) -> Result<Option<Vec<String>>, LiveError> {
+        let namespaces = self.read_profiles_and_shoots(query)?;
+        if query.needs_shoots {
+            let resource = format!("controllerregistrations.{GROUP}");
+            self.get_if_available(&[&resource], Scope::Default);
+        }
+        // Users may read this ConfigMap only by name.
+        if query.needs_version {
+            let scope = Scope::Namespace(INFO_NAMESPACE);
+            self.get_if_available(&["configmap", INFO_NAME], scope);
+        }
+        Ok(namespaces)
+    }
+
+    /// Reads objects that not every garden has, and not every user may read.
+    fn get_if_available(&mut self, objects: &[&str], scope: Scope<'_>) {
+        match self.get_objects(objects, scope) {
+            Err(error) if !error.is_forbidden() && !error.is_absent() => {
+                let name = objects.join(" ");
+                self.io
+                    .complain(&format!("warning: {error}; continuing without {name}"));
+            }
+            _ => {}
+        }
+    }
+
+    fn read_profiles_and_shoots(
+        &mut self,
+        query: &LiveQuery<'_>,
+    ) -> Result<Option<Vec<String>>, LiveError> {
         self.get("cloudprofiles", Scope::Default)?;
         let selected = BTreeSet::from_iter(&self.args.kube_namespaces);
         if !selected.is_empty() {
@@ -203,8 +275,18 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
     }
 
     fn get(&mut self, resource: &str, scope: Scope<'_>) -> Result<(), LiveError> {
-        let mut command = self.build_command(resource, scope);
-        let timeout = Duration::from_secs(self.args.live_timeout.unwrap_or(DEFAULT_TIMEOUT).into());
+        self.get_objects(&[&format!("{resource}.{GROUP}")], scope)
+    }
+
+    /// `objects` are a resource, and optionally a name.
+    fn get_objects(&mut self, objects: &[&str], scope: Scope<'_>) -> Result<(), LiveError> {
+        let options = KubectlOptions::new(self.args, self.io);
+        let mut command = options.build_command(list_get_arguments(objects, scope));
+        // A credential plugin may ask for a password. Piped input belongs to cpcap.
+        command.stdin(match self.io.stderr_terminal && io::stdin().is_terminal() {
+            true => Stdio::inherit(),
+            false => Stdio::null(),
+        });
         let (mut relay, mut asks_for_username) = (StderrRelay::new(self.io.stderr), false);
         let consume = |output: &mut dyn Read| {
             let mut output = BufReader::new(output);
@@ -214,7 +296,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
                 false => self.reader.append(&mut output),
             }
         };
-        let limit = (self.started, timeout);
+        let limit = (self.started, options.timeout);
         let result = stream_output(&mut command, limit, &mut |text| relay.push(text), consume);
         let stderr = relay.finish();
         let has_shown_text = stderr.has_shown_text;
@@ -238,27 +320,17 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
             })?
             .map_err(LiveError::Output)
     }
+}
 
-    fn build_command(&self, resource: &str, scope: Scope<'_>) -> Command {
-        let mut command = Command::new("kubectl");
-        command.args(["get", &format!("{resource}.{GROUP}")]);
-        command.args(match scope {
-            Scope::Default => None,
-            Scope::Namespace(namespace) => Some(format!("--namespace={namespace}")),
-            Scope::AllNamespaces => Some("--all-namespaces".to_owned()),
-        });
-        command.args(GET_FLAGS);
-        if let Some(context) = &self.args.kube_context {
-            command.arg(format!("--context={context}"));
-        }
-        for name in ["PATH", "HOME", "KUBECONFIG"] {
-            command.envs((self.io.env)(name).map(|value| (name, value)));
-        }
-        // A credential plugin may ask for a password. Piped input belongs to cpcap.
-        command.stdin(match self.io.stderr_terminal && io::stdin().is_terminal() {
-            true => Stdio::inherit(),
-            false => Stdio::null(),
-        });
-        command
-    }
+fn list_get_arguments(objects: &[&str], scope: Scope<'_>) -> Vec<String> {
+    let scope = match scope {
+        Scope::Default => None,
+        Scope::Namespace(namespace) => Some(format!("--namespace={namespace}")),
+        Scope::AllNamespaces => Some("--all-namespaces".to_owned()),
+    };
+    let words = ["get"].iter().chain(objects).copied().map(str::to_owned);
+    words
+        .chain(scope)
+        .chain(GET_FLAGS.map(str::to_owned))
+        .collect()
 }

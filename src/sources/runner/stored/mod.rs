@@ -1,7 +1,9 @@
 //! Loads the stored objects of each landscape: `stored`, `--stored` and `--live`.
 
+mod dry_run;
 mod identity;
 mod live;
+mod rejection;
 mod relay;
 mod source;
 mod unnamed;
@@ -16,7 +18,9 @@ use crate::sources::exports::{ExportOrigin, ExportRequest, Precedence};
 use crate::sources::inputs;
 use crate::sources::reader::InputReader;
 use crate::sources::runner::{InputRequest, LoadedInputs, require_one_landscape};
+use crate::sources::settings::server::chosen_release;
 
+pub(super) use dry_run::DryRunClient;
 pub(super) use identity::NamedPaths;
 
 use identity::ManifestIndex;
@@ -52,7 +56,11 @@ pub(super) fn load_stored_objects(
         .iter()
         .map(|loaded| ManifestIndex::new(loaded, command.validates_files))
         .collect();
-    let mut source = ExportSource::new(reader, &indexes, command);
+    let flags = command.gates.cloned().unwrap_or_default();
+    let needs_version = landscapes
+        .iter()
+        .any(|loaded| chosen_release(&flags, loaded.reader.config()).is_none());
+    let mut source = ExportSource::new(reader, &indexes, command, needs_version);
     let mut selected = Vec::new();
     for name in &names {
         let mut exports: Vec<&ExportRequest> = Vec::new();

@@ -86,6 +86,7 @@ pub(super) struct ExportSource<'r> {
     reader: &'r InputReader<'r>,
     indexes: &'r [ManifestIndex],
     needs_shoots: bool,
+    needs_version: bool,
     loaded: Vec<(Vec<ExportInput>, Vec<Rc<LoadedExport>>)>,
     /// The objects of `--stored`, which take precedence over those in ordinary input files.
     pub preferred: KnownRevisions,
@@ -96,11 +97,13 @@ impl<'r> ExportSource<'r> {
         reader: &'r InputReader<'r>,
         indexes: &'r [ManifestIndex],
         command: &InputRequest<'_>,
+        needs_version: bool,
     ) -> Self {
         Self {
             reader,
             indexes,
             needs_shoots: command.needs_shoots,
+            needs_version,
             loaded: Vec::new(),
             preferred: KnownRevisions::default(),
         }
@@ -192,6 +195,7 @@ impl<'r> ExportSource<'r> {
                 let namespaces = self.indexes.iter().flat_map(ManifestIndex::namespaces);
                 let namespaces = kubectl.read(&LiveQuery {
                     needs_shoots: self.needs_shoots,
+                    needs_version: self.needs_version,
                     manifest_namespaces: namespaces.collect(),
                 });
                 return Ok(Some(ExportLabel {

@@ -1,0 +1,192 @@
+//! Finds the objects that Shoots depend on besides their profile: bindings, ConfigMaps, Projects,
+//! ControllerRegistrations and other Shoots.
+//!
+//! Nothing is decoded, so that indexing a large export costs little.
+
+pub(crate) mod object;
+pub(crate) mod references;
+
+use crate::analysis::landscape::ParsedFile;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
+
+use object::{InputObject, SHOOT, has_placeholder, list_objects, literal};
+use references::ShootReference;
+
+/// Objects, sorted by kind, name and namespace.
+#[derive(Debug, Default)]
+pub(crate) struct ObjectIndex<'a>(Vec<InputObject<'a>>);
+
+impl<'a> ObjectIndex<'a> {
+    fn new(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
+        let objects = files.flat_map(list_objects);
+        let mut objects: Vec<_> = objects.filter(|object| object.is_neighbor).collect();
+        objects.stable_sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
+        Self(objects)
+    }
+
+    pub(crate) fn all(&self) -> &[InputObject<'a>] {
+        &self.0
+    }
+
+    pub(crate) fn of_kind(&self, kind: &str) -> &[InputObject<'a>] {
+        let rest = &self.0[self.0.partition_point(|object| object.kind < kind)..];
+        &rest[..rest.partition_point(|object| object.kind == kind)]
+    }
+
+    /// The definitions of an object, in input order.
+    pub(crate) fn find(&self, kind: &str, namespace: &str, name: &str) -> &[InputObject<'a>] {
+        let key = (kind, name, namespace);
+        let rest = &self.0[self.0.partition_point(|object| sort_key(object) < key)..];
+        &rest[..rest.partition_point(|object| sort_key(object) == key)]
+    }
+
+    pub(crate) fn namesakes(&self, object: InputObject<'_>) -> &[InputObject<'a>] {
+        self.find(object.kind, object.namespace, object.name)
+    }
+
+    /// The definition of an object that is nearest to another one.
+    pub(crate) fn counterpart(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+        let rank = |other: &InputObject<'a>| {
+            let is_same_file = other.source.path() == object.source.path();
+            (is_same_file, other.source.nearness(object.source))
+        };
+        self.namesakes(object).iter().copied().max_by_key(rank)
+    }
+
+    /// Lists the definitions that a Shoot may refer to. A manifest without a namespace gets that of
+    /// the Shoots that it is deployed with.
+    pub(crate) fn candidates(
+        &self,
+        shoot: InputObject<'_>,
+        reference: ShootReference,
+    ) -> Vec<InputObject<'a>> {
+        let kind = reference.kind();
+        let Some(name) = literal(shoot.get(reference.path())) else {
+            return Vec::new();
+        };
+        let mut found = self.find(kind, shoot.namespace, name).to_vec();
+        if !shoot.namespace.is_empty() {
+            let unplaced = self.find(kind, "", name).iter();
+            found.extend(unplaced.filter(|object| object.is_deployed_with(shoot)));
+        }
+        found
+    }
+
+    /// Returns the nearest definition that a Shoot refers to, unless a different one is as near.
+    pub(crate) fn resolve(
+        &self,
+        shoot: InputObject<'_>,
+        reference: ShootReference,
+    ) -> Option<InputObject<'a>> {
+        let candidates = self.candidates(shoot, reference);
+        if let [] | [_] = candidates[..] {
+            return candidates.first().copied();
+        }
+        let rank = |object: &InputObject<'a>| {
+            let nearness = object.source.nearness(shoot.source);
+            (object.is_deployed_with(shoot), nearness)
+        };
+        let nearest = candidates.iter().copied().max_by_key(rank)?;
+        let is_rival = |other: &InputObject<'a>| {
+            other.file != nearest.file
+                && rank(other) == rank(&nearest)
+                && !other.has_same_content(nearest)
+        };
+        (!candidates.iter().any(is_rival)).then_some(nearest)
+    }
+
+    /// Whether a placeholder hides the identity of an object of this kind.
+    pub(crate) fn hides_names(&self, kind: &str) -> bool {
+        self.of_kind(kind).iter().any(|object| {
+            let is_hidden = |text| has_placeholder(object.cursor(), text);
+            object.name.is_empty() || is_hidden(object.name) || is_hidden(object.namespace)
+        })
+    }
+}
+
+fn sort_key<'a>(object: &InputObject<'a>) -> (&'a str, &'a str, &'a str) {
+    (object.kind, object.name, object.namespace)
+}
+
+/// The objects around the Shoots of a landscape.
+#[derive(Debug)]
+pub(crate) struct Neighbors<'a> {
+    pub sources: &'a Sources,
+    pub manifests: ObjectIndex<'a>,
+    pub stored: ObjectIndex<'a>,
+    /// The manifests before the change, if there is one.
+    pub base: Option<ObjectIndex<'a>>,
+}
+
+impl<'a> Neighbors<'a> {
+    /// `base` has all files of the old revision, including those that did not change.
+    pub(crate) fn new(
+        sources: &'a Sources,
+        files: &[&'a ParsedFile<'a>],
+        base: Option<&[&'a ParsedFile<'a>]>,
+    ) -> Self {
+        let index = |files: &[&'a ParsedFile<'a>], is_stored: bool| {
+            let exports = &sources.deployment().stored_files;
+            ObjectIndex::new(files.iter().copied().filter(|file| {
+                is_stored == (file.source.is_stored() || exports.contains(&file.file.0))
+            }))
+        };
+        Self {
+            sources,
+            manifests: index(files, false),
+            stored: index(files, true),
+            base: base.map(|files| index(files, false)),
+        }
+    }
+
+    /// Lists each Shoot once: its manifest, or else its stored form unless the change deletes it.
+    pub(crate) fn shoots(&self) -> impl Iterator<Item = InputObject<'a>> {
+        let stored = self.stored.of_kind(SHOOT).iter().filter(|shoot| {
+            self.manifests.namesakes(**shoot).is_empty() && !self.is_deleted(**shoot)
+        });
+        self.manifests.of_kind(SHOOT).iter().chain(stored).copied()
+    }
+
+    /// Whether a stored object is being deleted, or loses its manifest.
+    pub(crate) fn is_deleted(&self, stored: InputObject<'_>) -> bool {
+        stored.get("metadata.deletionTimestamp").is_set()
+            || self.in_base(stored).is_some() && self.manifests.namesakes(stored).is_empty()
+    }
+
+    pub(crate) fn in_base(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+        self.base.as_ref()?.counterpart(object)
+    }
+
+    /// The first export that has an object takes precedence.
+    pub(crate) fn in_store(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+        self.stored.namesakes(object).first().copied()
+    }
+
+    /// The object that a manifest updates.
+    pub(crate) fn previous(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+        self.in_store(object).or_else(|| self.in_base(object))
+    }
+
+    /// Whether a manifest sets a field to the value that it has in the base or in the garden.
+    pub(crate) fn keeps(&self, object: InputObject<'_>, path: &str) -> bool {
+        let mut forms = self
+            .in_base(object)
+            .into_iter()
+            .chain(self.in_store(object));
+        forms.any(|form| form.get(path).same_as(object.get(path)))
+    }
+
+    /// Returns the manifest that a Shoot refers to, or else the stored object.
+    pub(crate) fn resolve(
+        &self,
+        shoot: InputObject<'_>,
+        reference: ShootReference,
+    ) -> Option<InputObject<'a>> {
+        let object = match self.manifests.candidates(shoot, reference).is_empty() {
+            true => self.stored.candidates(shoot, reference).first().copied(),
+            false => self.manifests.resolve(shoot, reference),
+        };
+        object.filter(|object| object.is_readable)
+    }
+}

@@ -1,0 +1,195 @@
+//! An object of any kind, read without decoding it.
+
+use std::sync::Arc;
+
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::base::deployment::OwnedObjectKey;
+use crate::base::finding::Subject;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::qualified_name;
+use crate::base::model::path::FieldPath;
+use crate::base::source::{FileId, Place, Source, Span};
+use crate::base::yaml::{NodeId, YamlDocument, template};
+
+pub(crate) const SHOOT: &str = "Shoot";
+pub(crate) const CONFIG_MAP: &str = "ConfigMap";
+pub(crate) const CREDENTIALS_BINDING: &str = "CredentialsBinding";
+pub(crate) const SECRET_BINDING: &str = "SecretBinding";
+pub(crate) const PROJECT: &str = "Project";
+pub(crate) const CONTROLLER_REGISTRATION: &str = "ControllerRegistration";
+/// The kind from which gardener-operator generates a ControllerRegistration.
+pub(crate) const OPERATOR_EXTENSION: &str = "Extension";
+
+/// The API group of each kind that says something about a Shoot.
+const GROUPS: [(&str, &str); 7] = [
+    (SHOOT, "core.gardener.cloud"),
+    (CONFIG_MAP, ""),
+    (CREDENTIALS_BINDING, "security.gardener.cloud"),
+    (SECRET_BINDING, "core.gardener.cloud"),
+    (PROJECT, "core.gardener.cloud"),
+    (CONTROLLER_REGISTRATION, "core.gardener.cloud"),
+    (OPERATOR_EXTENSION, "operator.gardener.cloud"),
+];
+
+/// A manifest or a stored object.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct InputObject<'a> {
+    pub kind: &'a str,
+    pub namespace: &'a str,
+    pub name: &'a str,
+    pub file: FileId,
+    pub source: &'a Source,
+    document: &'a YamlDocument<'a>,
+    node: NodeId,
+    /// Whether it is a Shoot, or of a kind that Shoots are checked against.
+    pub is_neighbor: bool,
+    /// Whether the document has no syntax error.
+    pub is_readable: bool,
+}
+
+/// Lists the objects of a file, including the items of Lists. A patch is no object.
+pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item = InputObject<'a>> {
+    let documents = file.documents.iter().filter(|_| file.patch_of.is_none());
+    let roots = documents.filter_map(|document| Some((document, document.tree.root()?)));
+    roots.flat_map(move |(document, root)| {
+        let tree = &document.tree;
+        let cursor = move |node| Cursor::new(tree, file.text, node);
+        let item_kind = cursor(root)
+            .field("kind")
+            .string()
+            .value
+            .strip_suffix("List");
+        let items = item_kind.and_then(|_| tree.get(root, "items"));
+        let items = items.map_or(&[][..], |entry| tree.items(entry.value));
+        let nodes = items
+            .iter()
+            .copied()
+            .chain(item_kind.is_none().then_some(root));
+        nodes.filter_map(move |node| {
+            // The items of a typed list may omit their type.
+            let (object, list) = (cursor(node), cursor(root));
+            let kind = object.field("kind").optional_string().value.or(item_kind)?;
+            let version = object.field("apiVersion").optional_string().value;
+            let version = version.or_else(|| list.field("apiVersion").optional_string().value)?;
+            let group = version.split_once('/').map_or("", |(group, _)| group);
+            let metadata = object.field("metadata");
+            let object = InputObject {
+                kind,
+                namespace: metadata.field("namespace").string().value,
+                name: metadata.field("name").string().value,
+                file: file.file,
+                source: file.source,
+                document,
+                node,
+                is_neighbor: GROUPS.contains(&(kind, group)),
+                is_readable: document.readable()
+                    && !document.incomplete
+                    && !file.strangers.contains(&document.index),
+            };
+            (!object.is_superseded()).then_some(object)
+        })
+    })
+}
+
+/// Whether a text from the document of `context` is not known yet.
+pub(crate) fn has_placeholder(context: Cursor<'_>, text: &str) -> bool {
+    template(text).is_some() || context.tree().is_unknown_text(text)
+}
+
+/// Returns a string that is neither empty nor a placeholder.
+pub(crate) fn literal(field: Cursor<'_>) -> Option<&str> {
+    Some(field.string().value).filter(|text| !text.is_empty() && !has_placeholder(field, text))
+}
+
+/// The path of a rendered object is that of its job, followed by `#` and a label.
+fn strip_object_label(path: &str) -> &str {
+    let parts = path.rsplit_once('#');
+    let parts = parts.filter(|(_, label)| !label.contains('/'));
+    parts.map_or(path, |(job, _)| job)
+}
+
+impl<'a> From<&'a DecodedObject<'a>> for InputObject<'a> {
+    fn from(item: &'a DecodedObject<'a>) -> Self {
+        Self {
+            kind: item.object.kind.as_str(),
+            namespace: item.object.namespace(),
+            name: item.object.meta.name.value,
+            file: item.file,
+            source: item.source,
+            document: item.document,
+            node: item.object.node,
+            is_neighbor: item.object.kind.as_str() == SHOOT,
+            is_readable: item.document.readable() && !item.document.incomplete,
+        }
+    }
+}
+
+impl<'a> InputObject<'a> {
+    pub(crate) fn cursor(self) -> Cursor<'a> {
+        Cursor::new(&self.document.tree, self.source.text(), self.node)
+    }
+
+    /// The field at a dotted path.
+    pub(crate) fn get(self, path: &str) -> Cursor<'a> {
+        path.split('.').fold(self.cursor(), Cursor::field)
+    }
+
+    pub(crate) fn place(self, span: Span) -> Place {
+        Place {
+            file: self.file,
+            span,
+        }
+    }
+
+    pub(crate) fn name_place(self) -> Place {
+        self.place(self.get("metadata.name").span())
+    }
+
+    pub(crate) fn qualified(self) -> String {
+        qualified_name(self.namespace, self.name)
+    }
+
+    pub(crate) fn subject(self) -> Arc<Subject> {
+        let named = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        Arc::new(Subject {
+            document: self.document.index,
+            kind: named(self.kind),
+            namespace: named(self.namespace),
+            name: named(self.name),
+        })
+    }
+
+    /// The path from the root of its document.
+    pub(crate) fn prefix(self) -> FieldPath {
+        let tree = &self.document.tree;
+        let items = tree.root().and_then(|root| tree.get(root, "items"));
+        let items = items.map_or(&[][..], |entry| tree.items(entry.value));
+        match items.iter().position(|item| *item == self.node) {
+            Some(index) => FieldPath::from("items").index(index),
+            None => FieldPath::ROOT,
+        }
+    }
+
+    /// Tells it from every other object in the input.
+    pub(crate) fn id(self) -> (FileId, u32) {
+        (self.file, self.document.tree.span(self.node).start)
+    }
+
+    pub(crate) fn has_same_content(self, other: InputObject<'_>) -> bool {
+        self.is_readable == other.is_readable && self.cursor().same_as(other.cursor())
+    }
+
+    /// Whether both are in one file, or in the output of one chart or kustomization.
+    pub(crate) fn is_deployed_with(self, other: InputObject<'_>) -> bool {
+        strip_object_label(self.source.path()) == strip_object_label(other.source.path())
+    }
+
+    fn is_superseded(self) -> bool {
+        self.kind == SHOOT
+            && self.source.is_superseded(|| OwnedObjectKey {
+                kind: SHOOT,
+                namespace: self.namespace.to_owned(),
+                name: self.name.to_owned(),
+            })
+    }
+}

@@ -1,0 +1,61 @@
+//! Drops the lint errors that a dry run has refuted, and says where the server has overruled cpcap.
+
+use super::LintComparison;
+use crate::analysis::source_map::SourceMap;
+use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::source::Sources;
+use crate::ops::diff::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
+
+impl LintComparison {
+    /// Moves the errors of each accepted object to its result.
+    pub(super) fn overrule(&mut self, results: &mut [DryRunResult]) {
+        for result in results {
+            if result.outcome != DryRunOutcome::Accepted {
+                continue;
+            }
+            let (subject, overruled) = (&result.subject, &mut result.overruled);
+            let is_refuted = |error: &mut Finding| error.subject == *subject && is_refutable(error);
+            for errors in [&mut self.errors, &mut self.blockers, &mut self.existing] {
+                for error in errors.extract_if(.., is_refuted) {
+                    let is_known =
+                        |known: &Finding| (known.rule, &known.field) == (error.rule, &error.field);
+                    if !overruled.iter().any(is_known) {
+                        overruled.push(error);
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Returns a note if the server accepts what cpcap expected it to reject.
+pub(super) fn describe_disagreement(result: &DryRunResult, sources: &Sources) -> Option<Finding> {
+    let describe = |error: &Finding| Label {
+        place: error.place,
+        text: format!(
+            "{}{} ({})",
+            error.relative_prefix(),
+            error.message,
+            error.rule
+        ),
+    };
+    let message = match result.overruled.len() {
+        0 => return None,
+        1 => "the API server accepted the dry run, which overrules this error of cpcap",
+        _ => "the API server accepted the dry run, which overrules these errors of cpcap",
+    };
+    let (severity, message) = (Severity::Note, message.to_owned());
+    let mut note = Finding {
+        subject: result.subject.clone(),
+        related: result.overruled.iter().map(describe).collect(),
+        ..Finding::without_rule(
+            DRY_RUN_ACCEPTED,
+            severity,
+            Origin::Change,
+            result.place,
+            message,
+        )
+    };
+    SourceMap::new(sources).relocate(&mut note);
+    Some(note)
+}

@@ -1,0 +1,235 @@
+//! Finds the other objects of a change that an object depends on. A dry run sees only what is stored.
+
+use std::cell::OnceCell;
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::neighbors::object::{InputObject, PROJECT, list_objects, literal};
+use crate::analysis::neighbors::references::{
+    is_registration, list_registered_types, list_required_types,
+};
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
+use crate::check::apply::{ObjectChange, Store, is_rejection, simulate_changes};
+use crate::ops::diff::PairedRevisions;
+use crate::ops::diff::objects::ObjectPair;
+
+/// The kinds that a Shoot refers to by name.
+const NAMED_KINDS: [&str; 8] = [
+    "ConfigMap",
+    "CredentialsBinding",
+    "ExposureClass",
+    "ExtensionProfile",
+    "Secret",
+    "SecretBinding",
+    "Seed",
+    "WorkloadIdentity",
+];
+/// The fields of a profile that admission reads in ways which the simulation may not know.
+const UNMODELED_FIELDS: [&str; 2] = ["providerConfig", "seedSelector"];
+
+/// Identifies a rejection in both simulations.
+pub(super) type RejectionKey = (&'static str, Place);
+
+pub(super) fn identify_rejection(finding: &Finding) -> RejectionKey {
+    (finding.rule, finding.place)
+}
+
+/// An added or modified object of another kind.
+struct OtherChange<'a> {
+    object: InputObject<'a>,
+    is_added: bool,
+}
+
+pub(super) struct Dependencies<'d, 'a> {
+    paired: &'d PairedRevisions<'a>,
+    changes: &'d [ObjectChange<'a>],
+    exports: &'a [DecodedObject<'a>],
+    settings: &'a Settings,
+    others: Vec<OtherChange<'a>>,
+    /// For each kind, the rejections of its objects if only that kind changes.
+    alone: [OnceCell<HashMap<usize, HashSet<RejectionKey>>>; 3],
+}
+
+impl<'d, 'a> Dependencies<'d, 'a> {
+    pub(super) fn new(
+        paired: &'d PairedRevisions<'a>,
+        changes: &'d [ObjectChange<'a>],
+        exports: &'a [DecodedObject<'a>],
+        settings: &'a Settings,
+    ) -> Self {
+        let key = |object: InputObject<'a>| (object.kind, object.namespace, object.name);
+        let old = paired.old.files[0].iter().flat_map(list_objects);
+        let old: HashMap<_, _> = old.map(|object| (key(object), object)).collect();
+        let new = paired.new.files[0].iter().flat_map(list_objects);
+        let others = new.filter_map(|object| {
+            let old = old.get(&key(object));
+            let is_changed = old.is_none_or(|old| !old.has_same_content(object));
+            (is_changed && ObjectKind::from_name(object.kind).is_none()).then_some(OtherChange {
+                object,
+                is_added: old.is_none(),
+            })
+        });
+        Self {
+            paired,
+            changes,
+            exports,
+            settings,
+            others: others.collect(),
+            alone: Default::default(),
+        }
+    }
+
+    /// The rejections of a changed object if the objects of other kinds stay as they are stored.
+    pub(super) fn reject_alone(&self, id: usize, kind: ObjectKind) -> HashSet<RejectionKey> {
+        let rejections = self.alone[kind as usize].get_or_init(|| {
+            let keep_kind = |change: &ObjectChange<'a>| match change.new.or(change.old) {
+                Some(item) if item.object.kind == kind => *change,
+                _ => ObjectChange {
+                    new: change.old,
+                    is_changed: false,
+                    ..*change
+                },
+            };
+            let changes: Vec<_> = self.changes.iter().map(keep_kind).collect();
+            let store = Store::new(self.paired.sources, self.settings)
+                .with_projects(&self.paired.old.landscapes);
+            let results = simulate_changes(store, &changes, self.exports, false).objects;
+            let results = results.iter().map(|result| {
+                let rejections = result.findings.iter().filter(|error| is_rejection(error));
+                (
+                    result.request.id,
+                    rejections.map(identify_rejection).collect(),
+                )
+            });
+            results.collect()
+        });
+        rejections.get(&id).cloned().unwrap_or_default()
+    }
+
+    /// Names the Namespace or Project that the change adds for an object.
+    pub(super) fn find_added_namespace(&self, item: &DecodedObject<'_>) -> Option<String> {
+        let namespace = item.object.namespace();
+        let mut added = self.others.iter().filter(|other| other.is_added);
+        let added = added.find(|other| provides_namespace(other.object, namespace))?;
+        Some(name_other(added.object))
+    }
+
+    /// Names a changed object whose effect on admission the simulation does not model.
+    pub(super) fn find_unmodeled(&self, item: &'a DecodedObject<'a>) -> Option<String> {
+        let is_unmodeled = |pair: &ObjectPair<'a>| match (pair.old, pair.new) {
+            (Some(old), Some(new)) => UNMODELED_FIELDS.iter().any(|name| {
+                let [old, new] = [old, new].map(|item| item.cursor().field("spec").field(name));
+                !old.same_as(new)
+            }),
+            (old, _) => old.is_none(),
+        };
+        let profile = self.list_profiles(item).into_iter().find(is_unmodeled);
+        let profile = profile.and_then(|pair| pair.item()).map(name_object);
+        profile
+            .or_else(|| self.find_added_namespace(item))
+            .or_else(|| self.find_other_kind(item))
+    }
+
+    /// Names a changed profile that an object uses, or a changed user of a profile.
+    pub(super) fn find_related(&self, item: &'a DecodedObject<'a>) -> Option<String> {
+        let profiles = self.list_profiles(item);
+        let uses_item = |pair: &&ObjectPair<'a>| {
+            let mut forms = pair.old.into_iter().chain(pair.new);
+            forms.any(|user| self.list_profile_keys(user).contains(&item.key()))
+        };
+        let related = profiles.first().or_else(|| self.changed().find(uses_item));
+        related.and_then(ObjectPair::item).map(name_object)
+    }
+
+    fn changed(&self) -> impl Iterator<Item = &ObjectPair<'a>> {
+        let pairs = self.paired.pairs.iter();
+        pairs.filter(|pair| pair.is_selected_change())
+    }
+
+    /// The changed ones among the profile of an object and the parent of that.
+    fn list_profiles(&self, item: &'a DecodedObject<'a>) -> Vec<ObjectPair<'a>> {
+        let keys = self.list_profile_keys(item);
+        let is_used =
+            |pair: &&ObjectPair<'a>| pair.item().is_some_and(|item| keys.contains(&item.key()));
+        self.changed().filter(is_used).copied().collect()
+    }
+
+    fn list_profile_keys(
+        &self,
+        item: &'a DecodedObject<'a>,
+    ) -> Vec<(ObjectKind, &'a str, &'a str)> {
+        let Some(profile) = find_profile_key(item) else {
+            return Vec::new();
+        };
+        let is_child = profile.0 == ObjectKind::NamespacedCloudProfile;
+        let landscapes = self.paired.new.landscapes.into_iter().filter(|_| is_child);
+        let mut items = landscapes.flat_map(|landscape| &landscape.items);
+        let child = items.find(|item| item.key() == profile);
+        let parent = child.and_then(find_profile_key);
+        [profile].into_iter().chain(parent).collect()
+    }
+
+    fn find_other_kind(&self, item: &'a DecodedObject<'a>) -> Option<String> {
+        let shoot = InputObject::from(item);
+        if item.object.kind != ObjectKind::Shoot {
+            return None;
+        }
+        let mut names = HashSet::new();
+        collect_strings(shoot.get("spec"), &mut names);
+        let required = list_required_types(shoot);
+        let is_used = |other: &InputObject<'a>| match other.kind {
+            PROJECT => provides_namespace(*other, shoot.namespace),
+            // The Shoot's binding may name any Quota.
+            "Quota" => true,
+            _ if other.is_neighbor && is_registration(*other) => list_registered_types(*other)
+                .iter()
+                .any(|registered| required.iter().any(|used| used.required == *registered)),
+            kind => {
+                NAMED_KINDS.contains(&kind)
+                    && ["", shoot.namespace].contains(&other.namespace)
+                    && names.contains(other.name)
+            }
+        };
+        let mut others = self.others.iter().map(|other| other.object);
+        others.find(is_used).map(name_other)
+    }
+}
+
+fn find_profile_key<'a>(item: &'a DecodedObject<'a>) -> Option<(ObjectKind, &'a str, &'a str)> {
+    let (kind, name) = match &item.body {
+        ObjectSpec::Shoot(Some(reference)) => (reference.object_kind()?, *reference.name),
+        ObjectSpec::NamespacedCloudProfile(child) => (ObjectKind::CloudProfile, *child.parent.name),
+        ObjectSpec::Shoot(None) | ObjectSpec::CloudProfile(_) => return None,
+    };
+    let namespace = Some(item.object.namespace()).filter(|_| kind.namespaced());
+    Some((kind, namespace.unwrap_or_default(), name))
+}
+
+fn provides_namespace(object: InputObject<'_>, namespace: &str) -> bool {
+    match (object.kind, literal(object.get("spec.namespace"))) {
+        ("Namespace", _) => object.name == namespace,
+        (PROJECT, Some(own)) => own == namespace,
+        (PROJECT, None) => namespace.strip_prefix("garden-") == Some(object.name),
+        _ => false,
+    }
+}
+
+fn collect_strings<'t>(field: Cursor<'t>, out: &mut HashSet<&'t str>) {
+    out.extend(*field.optional_string());
+    let values = field.map(|_, value| value).value;
+    for child in values.into_iter().chain(field.list(|item| item).value) {
+        collect_strings(child, out);
+    }
+}
+
+fn name_other(object: InputObject<'_>) -> String {
+    format!("{} {}", object.kind, object.qualified())
+}
+
+fn name_object(item: &DecodedObject<'_>) -> String {
+    format!("{} {}", item.object.kind.as_str(), item.object.qualified())
+}

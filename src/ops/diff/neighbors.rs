@@ -1,0 +1,25 @@
+//! Finds the rejections that depend on other objects than profiles.
+
+use super::PairedRevisions;
+use crate::analysis::neighbors::Neighbors;
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::check::apply::is_rejection;
+use crate::check::neighbors::{NeighborScope, check_neighbors};
+use crate::check::suppress::set_anchors;
+
+pub(super) fn find_rejections(paired: &PairedRevisions<'_>, settings: &Settings) -> Vec<Finding> {
+    let [base, current] = [paired.old, paired.new].map(|side| {
+        let files = side.files.into_iter().flatten();
+        files.collect::<Vec<_>>()
+    });
+    let neighbors = Neighbors::new(paired.sources, &current, Some(&base));
+    let changed = paired.pairs.iter().filter(|pair| pair.is_selected_change());
+    let objects = changed.filter_map(|pair| pair.new);
+    let mut findings = check_neighbors(objects, &neighbors, NeighborScope::Change);
+    findings.retain(|finding| {
+        is_rejection(finding) && settings.choice.shows(finding.rule, finding.place.file)
+    });
+    set_anchors(&mut findings, current.iter().copied());
+    findings
+}
