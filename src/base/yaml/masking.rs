@@ -76,7 +76,8 @@ impl MaskedText {
         };
         for line in text.split_inclusive('\n') {
             let start = masked.text.len();
-            let mut found: Vec<_> = placeholder::scan(template::strip_comment(line)).collect();
+            let mut found: Vec<_> =
+                placeholder::scan_placeholders(template::strip_comment(line)).collect();
             found.retain(|placeholder| placeholder.level <= level);
             let expressions = found
                 .iter()

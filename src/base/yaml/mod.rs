@@ -36,7 +36,9 @@ pub(crate) use decode::decode_with_encoding;
 pub(crate) use json::looks_like_json;
 pub use locate::TreeStep;
 pub(crate) use masking::read_with_placeholders;
-pub(crate) use placeholder::{find_placeholders, may_have_markers, replace_placeholders};
+pub(crate) use placeholder::{
+    find_placeholders, may_have_markers, replace_placeholders, scan_placeholders,
+};
 pub use problem::{ProblemKind, SyntaxProblem};
 pub use resolve::base64;
 pub(crate) use template::mask_expressions;

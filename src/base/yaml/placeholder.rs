@@ -34,7 +34,6 @@ pub(crate) struct Placeholder {
     pub level: Substitution,
 }
 
-#[cfg(test)]
 impl Placeholder {
     /// The name under which the `variables` setting defines it.
     pub(crate) fn name<'t>(&self, text: &'t str) -> &'t str {
@@ -48,7 +47,7 @@ impl Placeholder {
 }
 
 /// Lists everything that has the syntax of a placeholder.
-pub(super) fn scan(text: &str) -> impl Iterator<Item = Placeholder> {
+pub(crate) fn scan_placeholders(text: &str) -> impl Iterator<Item = Placeholder> {
     let (mut offset, mut line_end) = (0, 0);
     std::iter::from_fn(move || {
         let bytes = text.as_bytes();
@@ -192,13 +191,13 @@ pub(crate) fn may_have_markers(text: &str) -> bool {
         || ["REPLACE", "CHANGE", "PLACEHOLDER"]
             .into_iter()
             .any(contains))
-        && scan(text).any(is_marker)
+        && scan_placeholders(text).any(is_marker)
 }
 
 /// Lists the placeholders in a value that `level` replaces. In a sentence or a script, only the
 /// syntax with braces counts.
 pub(crate) fn find_placeholders(value: &str, level: Substitution) -> Vec<Placeholder> {
-    let mut found: Vec<Placeholder> = scan(value).collect();
+    let mut found: Vec<Placeholder> = scan_placeholders(value).collect();
     if !found.is_empty() && is_prose(&replace_placeholders(value, &found, "")) {
         found.retain(|placeholder| {
             let text = &value[placeholder.range.clone()];

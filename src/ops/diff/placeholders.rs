@@ -153,7 +153,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                 }
                 if let Some(position) = positions.get(&value.place) {
                     errors[*position].help = Some(format!("{cause}; {help}"));
-                } else if value.level <= Substitution::Markers
+                } else if (value.level <= Substitution::Markers || value.text.contains('<'))
                     && !is_annotation(&value)
                     && old.lacks(&value)
                 {

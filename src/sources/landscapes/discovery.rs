@@ -319,6 +319,7 @@ impl ManifestLoader<'_> {
         }
         skipped.extend(inventory.fragments.iter().cloned());
         manifests.extend(self.load_plain(revision, directory, &skipped));
+        manifests.extend(self.load_templates(revision, directory, &skipped));
         manifests
     }
 }

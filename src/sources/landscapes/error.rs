@@ -3,11 +3,13 @@
 use std::{fmt, io};
 
 use crate::host::process::ProcessError;
-use crate::sources::repository::SkipReason;
+use crate::sources::repository::{SkipReason, is_pattern};
 
 #[derive(Debug)]
 pub(crate) enum RenderError {
     Missing(String),
+    /// A pattern among values files that have one already.
+    SecondPattern(String),
     OutsideRepository(String),
     Remote(String),
     /// A generator or transformer that is itself built by Kustomize, and so cannot be inspected.
@@ -38,6 +40,7 @@ impl RenderError {
         matches!(
             self,
             Self::Missing(_)
+                | Self::SecondPattern(_)
                 | Self::InvalidYaml(_)
                 | Self::NotDeployed(..)
                 | Self::Undeployable(_)
@@ -55,6 +58,16 @@ impl RenderError {
 impl fmt::Display for RenderError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Missing(path) if is_pattern(path) => {
+                write!(
+                    f,
+                    "`{path}` matches no source, or git ignores what it matches"
+                )
+            }
+            Self::SecondPattern(path) => write!(
+                f,
+                "`{path}` is a second pattern in `values`, but each release stands for one match of one pattern"
+            ),
             Self::Missing(path) => write!(f, "{path} does not exist, or git ignores it"),
             Self::OutsideRepository(path) => {
                 write!(f, "`{path}` is absolute or outside the repository")

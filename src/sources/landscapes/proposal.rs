@@ -16,6 +16,7 @@ use crate::sources::landscapes::content::{
     ObjectIdentity, object_identities, parse_documents, string_at,
 };
 use crate::sources::landscapes::discovery::{DeployerRoot, find_roots, landscape_name};
+use crate::sources::landscapes::grouping::{ProposedLandscape, group_landscapes, list_names};
 use crate::sources::landscapes::helm::GardenerChart;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
@@ -41,18 +42,6 @@ pub(crate) struct Proposal {
     pub remarks: Vec<String>,
 }
 
-struct ProposedLandscape {
-    name: String,
-    sources: Vec<ManifestSource>,
-    objects: BTreeSet<ObjectIdentity>,
-}
-
-impl ProposedLandscape {
-    fn has(&self, kind: ObjectKind) -> bool {
-        self.objects.iter().any(|object| object.0 == kind)
-    }
-}
-
 /// The Gardener objects that a source renders.
 #[derive(PartialEq)]
 enum TrialOutcome {
@@ -68,6 +57,8 @@ struct Proposer<'a> {
     remarks: Vec<String>,
     /// The files that were tried as values, each with the reason if no chart uses it.
     tried_values: HashMap<String, Option<String>>,
+    /// The values files beyond [`MAX_VALUES_FILES`].
+    untried: HashSet<String>,
 }
 
 pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
@@ -87,6 +78,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         landscapes: Vec::new(),
         remarks: Vec::new(),
         tried_values: HashMap::new(),
+        untried: HashSet::new(),
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
@@ -129,13 +121,20 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         }
     }
     rendered.extend(inventory.fragments.iter().map(String::as_str));
-    let files = inventory.object_files.iter().map(String::as_str);
+    let templates = inventory.foreign_templates.iter();
+    let templates = templates.filter(|path| proposer.loader.is_plain_template(path));
+    let files = inventory
+        .object_files
+        .iter()
+        .chain(templates)
+        .map(String::as_str);
     let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
     let Proposer {
         mut loader,
         mut landscapes,
         mut remarks,
         tried_values,
+        untried,
     } = proposer;
     let mut manifests = plain
         .iter()
@@ -156,14 +155,17 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         _ => None,
     };
     remarks.extend(tried_values.into_values().flatten());
-    share_partial_landscapes(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
-    share_partial_landscapes(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
+    group_landscapes(&mut landscapes);
+    add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
+    for landscape in &mut landscapes {
+        let sources = std::mem::take(&mut landscape.sources);
+        landscape.sources = loader.abbreviate_sources(sources, &untried);
+    }
     let mut texts = loader.sources.iter().map(|(_, source)| source.text());
     Proposal {
         has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
         has_production_shoots: texts.any(has_production_shoot) || has_production_export(&tree),
-        landscapes: (!landscapes.is_empty())
-            .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
+        landscapes: (!landscapes.is_empty()).then(|| format_section(&landscapes)),
         missing,
         remarks,
     }
@@ -246,12 +248,7 @@ impl Proposer<'_> {
             }
         };
         // Two sources that define the same object are alternatives.
-        for number in 1.. {
-            let name = if number == 1 {
-                name.to_owned()
-            } else {
-                format!("{name}-{number}")
-            };
+        for name in list_names(name) {
             match self
                 .landscapes
                 .iter_mut()
@@ -312,6 +309,7 @@ impl Proposer<'_> {
                 .iter()
                 .map(|files| files.join("+"))
                 .collect();
+            self.untried.extend(skipped.iter().cloned());
             self.remarks.push(format!(
                 "too many values files for `{}`; not tried: {}",
                 chart.directory(),
@@ -364,42 +362,6 @@ fn describe_unused_values(source: &ManifestSource, trial: &TrialOutcome) -> Stri
     )
 }
 
-/// Moves each landscape that has objects of `kind` but not of `other`, and that defines nothing which
-/// another defines, into the landscapes that lack `kind`.
-fn share_partial_landscapes(
-    landscapes: &mut Vec<ProposedLandscape>,
-    kind: ObjectKind,
-    other: ObjectKind,
-) {
-    let is_receiver = |landscape: &ProposedLandscape| landscape.has(other) && !landscape.has(kind);
-    if !landscapes.iter().any(is_receiver) {
-        return;
-    }
-    let is_shared = |landscape: &ProposedLandscape| {
-        let overlaps = landscapes
-            .iter()
-            .filter(|candidate| !candidate.objects.is_disjoint(&landscape.objects));
-        landscape.has(kind) && !landscape.has(other) && overlaps.count() == 1
-    };
-    let names: HashSet<String> = landscapes
-        .iter()
-        .filter(|landscape| is_shared(landscape))
-        .map(|landscape| landscape.name.clone())
-        .collect();
-    let halves: Vec<_> = landscapes
-        .extract_if(.., |landscape| names.contains(&landscape.name))
-        .collect();
-    for landscape in landscapes
-        .iter_mut()
-        .filter(|landscape| is_receiver(landscape))
-    {
-        for half in &halves {
-            landscape.sources.extend_from_slice(&half.sources);
-            landscape.objects.extend(half.objects.iter().cloned());
-        }
-    }
-}
-
 /// Returns the directories of plain manifests, or single files where a directory holds more.
 fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&'t str> {
     let mixed: HashSet<&str> = rendered
@@ -417,25 +379,34 @@ fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&
     files
 }
 
-fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
-    let mut section = "landscapes:\n".to_owned();
+fn add_plain_sources(landscapes: &mut [ProposedLandscape], plain: &[&str]) {
+    let names: Vec<String> = landscapes
+        .iter()
+        .map(|landscape| landscape.name.clone())
+        .collect();
     for ProposedLandscape { name, sources, .. } in landscapes {
-        section += &format!("- name: {}\n  sources:\n", quote_path(name));
-        for source in sources {
-            section += &format!("  - {}\n", format_source(source));
-        }
         let mut proposed: Vec<&str> = Vec::new();
         for path in plain {
             // A path that names no landscape is shared by all of them.
             let owner = path
                 .split('/')
-                .find(|part| landscapes.iter().any(|landscape| landscape.name == *part));
+                .find(|part| names.iter().any(|name| name == part));
             if owner.is_none_or(|owner| owner == name)
                 && !proposed.iter().any(|parent| is_within(path, parent))
             {
-                section += &format!("  - path: {}\n", quote_path(path));
+                sources.push(ManifestSource::Path((*path).to_owned()));
                 proposed.push(path);
             }
+        }
+    }
+}
+
+fn format_section(landscapes: &[ProposedLandscape]) -> String {
+    let mut section = "landscapes:\n".to_owned();
+    for ProposedLandscape { name, sources, .. } in landscapes {
+        section += &format!("- name: {}\n  sources:\n", quote_path(name));
+        for source in sources {
+            section += &format!("  - {}\n", format_source(source));
         }
     }
     section

@@ -23,7 +23,7 @@ impl ManifestLoader<'_> {
         let account = |path: &str| {
             let (decision, reason) = self.classify_file(path, &inventories, selected);
             let feeds = |inventory: &Rc<SourceInventory>| {
-                inventory.object_files.contains(path) || self.is_object_input(path, inventory)
+                self.has_objects(path, inventory) || self.is_object_input(path, inventory)
             };
             ChangedFile {
                 feeds_objects: match decision {
@@ -40,6 +40,12 @@ impl ManifestLoader<'_> {
         paths.into_iter().map(account).collect()
     }
 
+    fn has_objects(&self, path: &str, inventory: &SourceInventory) -> bool {
+        inventory.object_files.contains(path)
+            || self.cache.loaded_paths.contains(path)
+                && inventory.foreign_templates.iter().any(|file| file == path)
+    }
+
     /// Decides whether a changed file was checked, and gives the reason.
     fn classify_file(
         &self,
@@ -50,7 +56,7 @@ impl ManifestLoader<'_> {
         let checked = |reason: &str| (FileDecision::Checked, reason.to_owned());
         let unrelated = |reason: &str| (FileDecision::Unrelated, reason.to_owned());
         let cache = &self.cache;
-        let has_objects = head.object_files.contains(path) || base.object_files.contains(path);
+        let has_objects = self.has_objects(path, head) || self.has_objects(path, base);
         let is_needed = head.is_needed(path) || base.is_needed(path);
         if let Some(problem) = cache.unchecked.get(path) {
             (FileDecision::Unchecked, problem.clone())

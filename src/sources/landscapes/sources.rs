@@ -31,12 +31,13 @@ impl ManifestLoader<'_> {
         let mut loaded = LoadedSources::default();
         let mut variables = Variables::default();
         variables.extend(landscape.variables.as_deref().unwrap_or_default());
-        for source in &landscape.sources {
+        for source in &self.expand_sources(revision, directory, &landscape.sources) {
             let manifests = match source {
                 ManifestSource::Helm(release) => {
                     let job = self.helm_job(revision, directory, release, is_adoption);
                     let release = job.release_id();
                     let manifests = self.render(revision, job);
+                    self.mark_deployed(&manifests, true);
                     loaded.add_release(release, &manifests);
                     manifests
                 }
@@ -56,12 +57,27 @@ impl ManifestLoader<'_> {
                         loaded.extend(&walked);
                         continue;
                     }
-                    if let ManifestSource::Kustomize(_) = source {
+                    let mut manifests = if let ManifestSource::Kustomize(_) = source {
                         self.render_kustomization(revision, &path)
                     } else {
                         let inventory = self.inventory(revision, &path);
-                        self.load_plain(revision, &path, &inventory.fragments)
+                        let mut manifests = self.load_plain(revision, &path, &inventory.fragments);
+                        // A file that is named is read whatever it contains.
+                        if !revision.tree.contains(&path) {
+                            manifests.extend(self.load_templates(
+                                revision,
+                                &path,
+                                &inventory.fragments,
+                            ));
+                        }
+                        manifests
+                    };
+                    if let Some(variables) = &landscape.variables {
+                        for manifest in &mut manifests {
+                            *manifest = self.fill_placeholders(*manifest, variables);
+                        }
                     }
+                    manifests
                 }
             };
             let manifests = manifests
@@ -74,6 +90,23 @@ impl ManifestLoader<'_> {
             self.merge_source(&mut loaded.manifests, manifests);
         }
         loaded
+    }
+
+    /// Replaces each pattern with its matches, and records those that are invalid.
+    fn expand_sources(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        sources: &[ManifestSource],
+    ) -> Vec<ManifestSource> {
+        let mut expanded = Vec::new();
+        for source in sources {
+            match self.expand_source(revision.tree, directory, source) {
+                Ok(matches) => expanded.extend(matches),
+                Err(error) => self.add_failure(revision, directory, error),
+            }
+        }
+        expanded
     }
 
     /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
@@ -149,6 +182,7 @@ impl ManifestLoader<'_> {
         });
         if self.base.is_some() {
             link_rendered_revisions(&old, &new, self.sources);
+            self.classify_markers(&old, &new);
         }
         LandscapeManifests {
             name,

@@ -79,6 +79,10 @@ impl ManifestLoader<'_> {
                 .withheld
                 .extend(withheld.map(|names| (manifest.file, names)));
         }
+        // A variable in the definition is one that an outer unit may supply.
+        let has_variable = |path: &String| revision.tree.read_lossy(path).contains("${");
+        let may_have_variables = unit.variables.is_some() || definitions.iter().any(has_variable);
+        self.mark_deployed(&output.manifests, may_have_variables);
         if unit.policy.keeps_last_duplicate() {
             self.remove_superseded(&mut output.manifests);
         }

@@ -57,6 +57,11 @@ pub(crate) fn is_hidden(path: &str) -> bool {
     path.split('/').any(|part| part.starts_with('.'))
 }
 
+/// Returns whether a path has the wildcards of a glob.
+pub(crate) fn is_pattern(path: &str) -> bool {
+    path.contains(['*', '?', '['])
+}
+
 pub(crate) fn is_manifest_name(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, extension)| {
         ["yaml", "yml", "json"]

@@ -19,6 +19,7 @@ apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata:
   name: {{ .Values.name }}
+{{- end }}
 ";
 
 /// Folders by name, with their files.

@@ -65,11 +65,11 @@ enum ApplyModeSchema {
 struct LandscapeSchema {
     /// The name that `--landscape` selects.
     name: String,
-    /// Where the manifests come from. Paths are relative to this file.
+    /// Where the manifests come from. Paths are relative to this file, and may be globs.
     sources: Vec<SourceSchema>,
     /// Exports of this landscape's garden cluster, in addition to the top-level `stored`.
     stored: Option<Texts>,
-    /// Values for `${NAME}` and `${NAME:=default}`.
+    /// Values for `${NAME}`, `${NAME:=default}` and other placeholders.
     variables: Option<serde_json::Map<String, serde_json::Value>>,
     /// Overrides the top-level `gardener-version`.
     gardener_version: Option<Version>,
@@ -103,7 +103,7 @@ enum SourceSchema {
     Helm {
         /// The chart directory or archive.
         chart: String,
-        /// Values files. Later files take precedence.
+        /// Values files. Later files take precedence. One may be a glob, for one release per match.
         values: Option<Texts>,
         /// The release name. Default: `release-name`.
         release: Option<String>,

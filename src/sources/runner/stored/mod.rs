@@ -16,6 +16,7 @@ use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::exports::{ExportOrigin, ExportRequest, Precedence};
 use crate::sources::inputs;
+use crate::sources::landscapes::SourcePattern;
 use crate::sources::reader::InputReader;
 use crate::sources::runner::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::sources::settings::server::chosen_release;
@@ -144,12 +145,16 @@ fn find_landscape(
         let (ManifestSource::Path(path) | ManifestSource::Kustomize(path)) = source else {
             return false;
         };
-        let directory = normalize_path(&config.dir.join(path));
-        let mut files = loaded
-            .primary
-            .iter()
-            .map(|input| loaded.sources.get(input.file));
-        files.any(|file| Path::new(file.path()).starts_with(&directory))
+        let list_files_in = |directory: &str| {
+            let directory = normalize_path(&config.dir.join(directory));
+            let files = loaded.primary.iter();
+            let files = files.map(|input| Path::new(loaded.sources.get(input.file).path()));
+            files.filter_map(move |file| file.strip_prefix(&directory).ok()?.to_str())
+        };
+        list_files_in(path).next().is_some()
+            || SourcePattern::new(path).is_some_and(|pattern| {
+                list_files_in(pattern.prefix).any(|file| pattern.find_match(file).is_some())
+            })
     };
     let landscapes = &config.file.landscapes;
     let mut candidates: Vec<&String> = requests
