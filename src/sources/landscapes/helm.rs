@@ -208,6 +208,49 @@ pub(super) fn supported_kube_version(tree: &FileTree, chart: &str) -> Option<Str
     versions.rfind(|version| is_in_range(version, range))
 }
 
+/// Returns whether a JSON Schema refers only to its own parts and to a standard dialect.
+pub(super) fn is_self_contained_schema(text: &str) -> bool {
+    const DIALECTS: [&str; 5] = [
+        "draft-04",
+        "draft-06",
+        "draft-07",
+        "draft/2019-09",
+        "draft/2020-12",
+    ];
+    let Ok(schema) = serde_json::from_str::<Value>(text) else {
+        return false;
+    };
+    let (mut pending, mut has_reference, mut has_base) = (vec![&schema], false, false);
+    while let Some(value) = pending.pop() {
+        pending.extend(value.as_array().into_iter().flatten());
+        for (key, value) in value.as_object().into_iter().flatten() {
+            match (key.as_str(), value.as_str()) {
+                ("$ref" | "$dynamicRef" | "$recursiveRef", Some(target)) => {
+                    has_reference = true;
+                    if !target.starts_with('#') {
+                        return false;
+                    }
+                }
+                // A reference is resolved against the closest of these.
+                ("$id" | "id", Some(_)) => has_base = true,
+                ("$schema", Some(url)) => {
+                    let rest = url.strip_prefix("http://").or(url.strip_prefix("https://"));
+                    let dialect = rest.and_then(|rest| {
+                        rest.trim_end_matches('#')
+                            .strip_prefix("json-schema.org/")?
+                            .strip_suffix("/schema")
+                    });
+                    if !dialect.is_some_and(|dialect| DIALECTS.contains(&dialect)) {
+                        return false;
+                    }
+                }
+                _ => pending.push(value),
+            }
+        }
+    }
+    !(has_reference && has_base)
+}
+
 /// A chart that may produce Gardener objects.
 pub(super) struct GardenerChart {
     pub file: String,

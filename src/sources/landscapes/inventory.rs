@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::sources::landscapes::content::{
-    contains_gardener_objects, has_gardener_name, has_gardener_values, names_gardener_kind,
-    top_level_value,
+    contains_gardener_objects, has_gardener_name, has_gardener_values, kinds_in,
+    names_gardener_kind, top_level_value,
 };
 use crate::sources::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
 use crate::sources::landscapes::error::RenderError;
@@ -17,7 +17,7 @@ use crate::sources::landscapes::helm::{CHART_FILE, GardenerChart};
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::summary::{FileSummary, SummaryCache};
 use crate::sources::repository::{
-    FileTree, Origin, is_manifest_name, is_within, list_parents, split_path,
+    FileTree, Origin, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
 
 /// The extensions of files that another tool turns into manifests.
@@ -276,6 +276,7 @@ impl SourceInventory {
         relevant.extend(seeds.iter().map(|deployer| deployer.file.clone()));
         self.propagate(&mut relevant, &deployers);
         self.relevant = relevant;
+        self.add_value_charts(tree, &deployers);
         let mut needed = std::mem::take(&mut self.needed);
         needed.extend(self.relevant.iter().cloned());
         for deployer in &deployers {
@@ -294,6 +295,43 @@ impl SourceInventory {
         }
         self.propagate(&mut needed, &deployers);
         self.needed = needed;
+    }
+
+    /// Makes the charts relevant that may render a ConfigMap or Secret which a relevant deployer reads.
+    fn add_value_charts(&mut self, tree: &FileTree, deployers: &[Definition]) {
+        loop {
+            let readers = deployers.iter().filter(|reader| {
+                !reader.value_objects.is_empty() && self.is_relevant_deployer(tree, reader)
+            });
+            let names = readers.flat_map(|reader| &reader.value_objects);
+            let missing: BTreeSet<&String> = names
+                .filter(|name| self.files_defining(name).is_empty())
+                .collect();
+            let mut charts = Vec::new();
+            for release in deployers.iter().filter(|_| !missing.is_empty()) {
+                for chart in &release.targets {
+                    if self.chart_directories.contains(chart)
+                        && !self.is_relevant(chart)
+                        && missing
+                            .iter()
+                            .any(|name| may_render_values(tree, chart, release, name))
+                    {
+                        charts.extend(join_path(chart, CHART_FILE));
+                    }
+                }
+            }
+            let mut relevant = std::mem::take(&mut self.relevant);
+            let count = relevant.len();
+            relevant.extend(charts);
+            let is_done = relevant.len() == count;
+            if !is_done {
+                self.propagate(&mut relevant, deployers);
+            }
+            self.relevant = relevant;
+            if is_done {
+                return;
+            }
+        }
     }
 
     pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Definition) -> bool {
@@ -485,6 +523,22 @@ impl SourceInventory {
         self.find_chart(path)
             .is_some_and(|chart| self.is_relevant(chart))
     }
+}
+
+/// Returns whether a release of `chart` may have a ConfigMap or Secret called `name`.
+fn may_render_values(tree: &FileTree, chart: &str, release: &Definition, name: &str) -> bool {
+    let read = |path: &str| tree.read_lossy(&join_path(chart, path).unwrap_or_default());
+    let is_derived = || {
+        !release.name.is_empty() && name.contains(&release.name)
+            || release.overrides["values"].to_string().contains(name)
+            || read("values.yaml").contains(name)
+    };
+    let templates = tree.files_in(&join_path(chart, "templates").unwrap_or_default());
+    templates.into_iter().any(|file| {
+        let text = tree.read_lossy(file);
+        kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"))
+            && (text.contains(name) || text.contains("{{") && is_derived())
+    })
 }
 
 /// Returns whether one of `files` is `path` or is inside it.

@@ -35,6 +35,8 @@ pub(super) struct BatchKinds {
 /// A deployment unit after its render.
 pub(super) struct LoadedUnit {
     pub apply: ApplyUnit,
+    /// The file of the deployer's object.
+    pub file: String,
     pub gaps: Vec<UnitGap>,
     pub manifests: Vec<InputFile>,
     /// The deployer objects in its output that may lead to Gardener objects.

@@ -159,6 +159,8 @@ pub(super) struct LoaderCache {
     /// Rendered and substituted texts by path.
     generated: HashMap<String, Vec<InputFile>>,
     pub outputs: HashMap<OutputKey, Rc<str>>,
+    /// The outputs that the base has, and that the change therefore does not affect.
+    pub base_outputs: HashSet<OutputKey>,
     /// Set while an edit is being probed.
     pub probe: Option<ProbeMonitor>,
     /// The name of the landscape that is being loaded.
@@ -174,6 +176,7 @@ impl LoaderCache {
             inventories: self.inventories.clone(),
             summaries: self.summaries.clone(),
             outputs: self.outputs.clone(),
+            base_outputs: self.base_outputs.clone(),
             ..Self::default()
         }
     }
@@ -592,6 +595,9 @@ impl<'a> ManifestLoader<'a> {
                 return Vec::new();
             }
         };
+        if !is_head {
+            self.cache.base_outputs.insert(key.clone());
+        }
         self.cache.outputs.insert(key, Rc::clone(&output));
         if let Some(probe) = self.cache.probe.as_mut() {
             if is_head {

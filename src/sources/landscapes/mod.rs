@@ -6,6 +6,7 @@ mod deployers;
 mod discovery;
 mod edited_inputs;
 mod error;
+mod expressions;
 mod failures;
 mod gaps;
 mod globs;

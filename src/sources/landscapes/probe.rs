@@ -245,9 +245,11 @@ impl<'p, 'a> Prober<'p, 'a> {
         contents
     }
 
-    /// Renders a unit a second time. Without this, a generated password would confirm every edit.
+    /// Renders the jobs that the change affects a second time. Without this, a generated password
+    /// would confirm every edit.
     fn find_volatile_fields(&mut self, landscape: Option<&LandscapeConfig>, first: &UnitContents) {
-        let outputs = std::mem::take(&mut self.cache.outputs);
+        let (outputs, unaffected) = (self.cache.outputs.clone(), &self.cache.base_outputs);
+        self.cache.outputs.retain(|key, _| unaffected.contains(key));
         let second = self.load(self.original.head, landscape);
         self.cache.outputs = outputs;
         for (first, second) in first.manifests.iter().zip(&second.manifests) {

@@ -20,7 +20,7 @@ use crate::sources::landscapes::content::{
 };
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::helm::{
-    CHART_FILE, ChartFiles, RenderInput, supported_kube_version,
+    CHART_FILE, ChartFiles, RenderInput, is_self_contained_schema, supported_kube_version,
 };
 use crate::sources::landscapes::kustomize::{Kustomization, is_remote_reference};
 use crate::sources::landscapes::secrets::{SecretWords, may_hold_secrets};
@@ -28,6 +28,7 @@ use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_pa
 
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
+const SKIP_SCHEMA: &str = "--skip-schema-validation";
 
 #[derive(Clone, Debug)]
 pub(crate) struct RenderOptions {
@@ -229,7 +230,7 @@ impl RenderJob {
             ),
             "--skip-tests".to_owned(),
             // A values schema can refer to URLs and to files outside the chart.
-            "--skip-schema-validation".to_owned(),
+            SKIP_SCHEMA.to_owned(),
             format!("--api-versions={}", api_versions.join(",")),
         ];
         let kube_version = release.kube_version.iter();
@@ -264,6 +265,18 @@ impl RenderJob {
 
     pub(crate) fn set_value(&mut self, path: &str, value: &str) {
         self.flags.push(format!("--set={path}={value}"));
+    }
+
+    /// Lets Helm enforce the values schemas, if none of them can make it open a URL or another file.
+    pub(crate) fn validate_values(&mut self, tree: &FileTree) {
+        let is_safe = |input: &RenderInput| match split_path(&input.destination.to_lowercase()).1 {
+            "values.schema.json" => is_self_contained_schema(&tree.read_lossy(&input.path)),
+            name => !name.ends_with(".tgz") && input.destination != self.target,
+        };
+        let has_schema = |input: &RenderInput| input.destination.ends_with("values.schema.json");
+        if self.inputs.iter().any(has_schema) && self.inputs.iter().all(is_safe) {
+            self.flags.retain(|flag| flag != SKIP_SCHEMA);
+        }
     }
 
     pub(crate) fn release_id(&self) -> Option<ReleaseId> {

@@ -10,7 +10,7 @@ use crate::base::source::units::{ApplyUnit, LandscapeUnits, UnitId};
 use crate::sources::landscapes::content::{
     contains_gardener_objects, is_documentation, parse_documents,
 };
-use crate::sources::landscapes::deployers::{GapScope, UnitGap};
+use crate::sources::landscapes::deployers::{GapScope, ObjectReference, UnitGap};
 use crate::sources::landscapes::loaded::LoadedUnit;
 use crate::sources::landscapes::loader::{ManifestLoader, UNRENDERED};
 
@@ -35,9 +35,51 @@ impl ManifestLoader<'_> {
                 self.report_unit_gap(gap, unit, successor, false);
             }
         }
+        for unit in old.iter().filter(|unit| !unit.children.is_empty()) {
+            self.report_parent(unit, new_units.get(&unit.apply.id).copied(), new);
+        }
         LandscapeUnits {
             old: list_apply_units(old),
             new: list_apply_units(new),
+        }
+    }
+
+    /// The simulated apply sees only Gardener objects, and not what a unit does to other units.
+    fn report_parent(
+        &mut self,
+        old: &LoadedUnit,
+        successor: Option<&LoadedUnit>,
+        new: &[Rc<LoadedUnit>],
+    ) {
+        let UnitId { kind, name, .. } = &old.apply.id;
+        let is_kept = |child: &&ObjectReference| {
+            let mut children = new.iter().flat_map(|unit| &unit.children);
+            children.any(|other| ObjectReference::to(other) == **child)
+        };
+        match successor {
+            Some(unit) if unit.apply.is_suspended && unit.children != old.children => {
+                let problem = format!(
+                    "suspends the {kind} `{name}`, so the edits to what it deploys are not applied"
+                );
+                self.add_gap(&unit.file, &problem, "resume it", true);
+            }
+            None if old.apply.deletes_on_removal => {
+                let children: Vec<_> = old.children.iter().map(ObjectReference::to).collect();
+                if let Some(child) = children
+                    .iter()
+                    .filter(|child| child.name != *name)
+                    .find(is_kept)
+                {
+                    let problem = format!(
+                        "no longer has the {kind} `{name}`, whose deletion can delete the {} `{}` and its objects",
+                        child.kind, child.name
+                    );
+                    let help =
+                        "first merge a change that makes it keep its objects when it is deleted";
+                    self.add_gap(&old.file, &problem, help, true);
+                }
+            }
+            _ => {}
         }
     }
 
@@ -63,6 +105,7 @@ impl ManifestLoader<'_> {
             }
             GapScope::Objects => is_edited && has_objects(unit) || changes_objects(),
             GapScope::Edit => is_edited && has_objects(unit) && other.is_some_and(has_objects),
+            GapScope::Addition => is_edited && is_head && has_objects(unit),
             GapScope::Cached(paths) => {
                 other.is_some() && !is_edited && self.has_edits_in(paths) && changes_objects()
             }

@@ -3,14 +3,14 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::sources::landscapes::content::contains_gardener_objects;
 use crate::sources::landscapes::deployers::{
-    Definition, DeployerKind, DeploymentUnit, ObjectReference, PartContent, SourceRevision,
-    UndeployedFile, UnitPart, UnitPolicy, is_source_object,
+    Definition, DeployerKind, DeploymentUnit, GapScope, ObjectReference, PartContent,
+    SourceRevision, UndeployedFile, UnitGap, UnitPart, UnitPolicy, is_source_object,
 };
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::loaded::LoadedSources;
@@ -64,20 +64,19 @@ impl ManifestLoader<'_> {
         let parts = std::mem::take(&mut unit.parts);
         let mut output = self.load_parts(revision, parts, &definitions, loaded);
         for manifest in &mut output.manifests {
+            let mut withheld = BTreeSet::new();
             if let Some(variables) = &unit.variables {
+                let problems = variables.find_problems(self.sources.get(manifest.file).text());
+                withheld = problems.withheld;
+                unit.defects.extend(problems.defects);
                 *manifest = self.substitute(*manifest, variables);
             }
             if let Some(text) = unit.policy.rewrite(self.sources.get(manifest.file).text()) {
                 *manifest = self.replace_text(*manifest, text);
             }
-            let withheld = unit
-                .variables
-                .as_ref()
-                .map(|variables| variables.withheld.take());
-            let withheld = withheld.filter(|names| !names.is_empty());
-            output
-                .withheld
-                .extend(withheld.map(|names| (manifest.file, names)));
+            if !withheld.is_empty() {
+                output.withheld.insert(manifest.file, withheld);
+            }
         }
         // A variable in the definition is one that an outer unit may supply.
         let has_variable = |path: &String| revision.tree.read_lossy(path).contains("${");
@@ -253,19 +252,21 @@ impl ManifestLoader<'_> {
             }
         }
     }
+}
 
-    /// Reports the changed Secrets that set one of the variables `names`.
-    pub(crate) fn add_secret_gaps(&mut self, names: &BTreeSet<String>, variables: &Variables) {
-        for name in names {
-            for file in variables.secret_files.get(name).into_iter().flatten() {
-                if self.base.is_some() && self.is_changed(file) {
-                    let problem = format!(
-                        "sets the variable `{name}` of a Gardener object, but values from Secrets are not substituted"
-                    );
-                    let help = "move the variable to a ConfigMap, or set it in the landscape's `variables`";
-                    self.add_gap(file, &problem, help, true);
-                }
-            }
-        }
-    }
+/// Returns the gaps for the secret variables `names`, which Gardener objects depend on.
+pub(super) fn list_secret_gaps(names: &BTreeSet<String>, variables: &Variables) -> Vec<UnitGap> {
+    let secrets = names
+        .iter()
+        .filter_map(|name| variables.secrets.get_key_value(name));
+    let gaps = secrets.map(|(name, secret)| UnitGap {
+        file: secret.file.clone(),
+        problem: format!(
+            "sets the variable `{name}` of a Gardener object, but values from Secrets are not substituted"
+        ),
+        help: "move the variable to a ConfigMap, or set it in the landscape's `variables`".to_owned(),
+        cause: json!([name, secret.written]),
+        scope: GapScope::Addition,
+    });
+    gaps.collect()
 }

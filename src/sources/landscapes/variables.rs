@@ -1,6 +1,5 @@
-//! Substitutes `${NAME}` and `${NAME:=default}`, as Flux does after a build.
+//! Substitutes the variables in a manifest, as Flux does after a build.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
@@ -8,7 +7,8 @@ use serde_json::Value;
 use crate::analysis::embedded::string_field;
 use crate::base::sort::StableSort as _;
 use crate::base::yaml::{self, NodeValue, Tree};
-use crate::sources::landscapes::content::parse_documents;
+use crate::sources::landscapes::content::{first_word, parse_documents};
+use crate::sources::landscapes::expressions::{Environment, expand};
 
 /// The label or annotation that turns substitution off for an object.
 pub(super) const SUBSTITUTE_KEY: &str = "kustomize.toolkit.fluxcd.io/substitute";
@@ -21,19 +21,26 @@ pub(crate) enum UndefinedVariable {
     DefaultOnly,
     /// It gets its default, or is empty.
     Empty,
+    /// It gets its default, or the substitution fails.
+    Rejected,
     /// It is left in place, because a source outside the repository may define it.
     Unknown,
+}
+
+/// Where a secret variable comes from.
+#[derive(Debug)]
+pub(crate) struct SecretVariable {
+    pub file: String,
+    /// The value as it is written, which may be encrypted. It only serves to detect an edit.
+    pub written: Value,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Variables {
     /// `None` for a value that is secret.
     pub values: BTreeMap<String, Option<String>>,
-    /// The files that set each secret variable.
-    pub secret_files: BTreeMap<String, Vec<String>>,
+    pub secrets: BTreeMap<String, SecretVariable>,
     pub undefined: UndefinedVariable,
-    /// The secret variables that substitutions have left in place.
-    pub withheld: RefCell<BTreeSet<String>>,
 }
 
 impl Variables {
@@ -93,44 +100,83 @@ impl Variables {
     }
 
     fn substitute_text(&self, text: &str) -> String {
-        let mut parts = text.split("${");
-        let mut previous = parts.next().unwrap_or_default();
-        let mut result = previous.to_owned();
-        for part in parts {
-            let replacement = part
-                .split_once('}')
-                .and_then(|(expression, rest)| Some([self.evaluate(expression)?, rest]));
-            result.extend(match previous.ends_with('$') {
-                true => ["{", part],
-                false => replacement.unwrap_or(["${", part]),
-            });
-            previous = part;
-        }
-        result
+        expand(text, &mut Evaluation::new(self))
     }
 
-    fn evaluate<'a>(&'a self, expression: &'a str) -> Option<&'a str> {
-        let operation = expression.trim_start_matches(|character: char| {
-            character.is_ascii_alphanumeric() || character == '_'
-        });
-        let name = &expression[..expression.len() - operation.len()];
-        let value = match (self.values.get(name), self.undefined) {
-            (Some(Some(value)), _) => Some(value.as_str()),
-            (Some(None), _) => {
-                self.withheld.borrow_mut().insert(name.to_owned());
-                return None;
+    /// Finds what the values of a manifest need and do not get. Comments are dropped by the build.
+    pub(crate) fn find_problems(&self, text: &str) -> VariableProblems {
+        let mut evaluation = Evaluation::new(self);
+        for document in text
+            .contains("${")
+            .then(|| yaml::read(text))
+            .into_iter()
+            .flatten()
+        {
+            let tree = &document.tree;
+            if !document.readable() {
+                expand(&text[document.span.range()], &mut evaluation);
+            } else if !is_disabled(tree) {
+                for node in tree.ids() {
+                    if let NodeValue::String(value) = tree.value(node) {
+                        expand(value, &mut evaluation);
+                    }
+                }
             }
-            (None, UndefinedVariable::Unknown) => return None,
-            (None, UndefinedVariable::Empty) => Some(""),
-            (None, UndefinedVariable::DefaultOnly) => None,
-        };
-        if operation.is_empty() {
-            return value;
         }
-        let default = [":=", ":-", "="]
-            .iter()
-            .find_map(|prefix| operation.strip_prefix(prefix))?;
-        Some(value.filter(|value| !value.is_empty()).unwrap_or(default))
+        evaluation.problems
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct VariableProblems {
+    /// The secret variables, which are left in place.
+    pub withheld: BTreeSet<String>,
+    /// Why the substitution fails.
+    pub defects: BTreeSet<String>,
+}
+
+struct Evaluation<'v> {
+    variables: &'v Variables,
+    problems: VariableProblems,
+}
+
+impl<'v> Evaluation<'v> {
+    fn new(variables: &'v Variables) -> Self {
+        Self {
+            variables,
+            problems: VariableProblems::default(),
+        }
+    }
+}
+
+impl Environment for Evaluation<'_> {
+    fn look_up(&mut self, name: &str, has_default: bool) -> Option<&str> {
+        match (self.variables.values.get(name), self.variables.undefined) {
+            (Some(Some(value)), _) => Some(value),
+            (Some(None), _) => {
+                self.problems.withheld.insert(name.to_owned());
+                None
+            }
+            (None, UndefinedVariable::Unknown) => None,
+            (None, UndefinedVariable::DefaultOnly) => has_default.then_some(""),
+            (None, UndefinedVariable::Rejected) if !has_default => {
+                self.problems.defects.insert(format!(
+                    "the variable `{name}` is not set and has no default, which is an error since Flux 2.9"
+                ));
+                Some("")
+            }
+            (None, UndefinedVariable::Empty | UndefinedVariable::Rejected) => Some(""),
+        }
+    }
+
+    fn reject(&mut self, expression: &str) {
+        if self.variables.undefined != UndefinedVariable::DefaultOnly {
+            // The rest may be a part of a secret.
+            let start = first_word(expression);
+            self.problems.defects.insert(format!(
+                "`${{{start}…}}` is not a valid substitution; write `$${{` for a literal `${{`"
+            ));
+        }
     }
 }
 
@@ -154,8 +200,8 @@ mod tests {
         variables
             .extend(&[("A", "1"), ("EMPTY", "")].map(|(name, value)| (name.into(), value.into())));
         assert_eq!(
-            variables.substitute("${A} ${A:=2} ${B:=3} ${EMPTY:-4} ${B} $${A} ${A/x/y} ${A"),
-            "1 1 3 4 ${B} ${A} ${A/x/y} ${A"
+            variables.substitute("${A} ${A:=2} ${B:=3} ${EMPTY:-4} ${B} $${A} ${B/x/y} ${A"),
+            "1 1 3 4 ${B} ${A} ${B/x/y} ${A"
         );
     }
 }

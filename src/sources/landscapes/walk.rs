@@ -18,7 +18,7 @@ use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::loaded::{BatchKinds, LoadedSources, LoadedUnit};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
 use crate::sources::landscapes::render::RenderJob;
-use crate::sources::landscapes::unit_loading::UnitOutput;
+use crate::sources::landscapes::unit_loading::{UnitOutput, list_secret_gaps};
 use crate::sources::landscapes::variables::Variables;
 use crate::sources::repository::{is_within, split_path};
 
@@ -349,7 +349,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                             .any(|object| children.contains(object))
             });
             if let Some((names, variables)) = secrets.zip(unit.variables.as_ref()) {
-                self.loader.add_secret_gaps(names, variables);
+                unit.gaps.extend(list_secret_gaps(names, variables));
             }
             for document in self.loader.outline(*manifest).iter() {
                 if let Some(key) = document.gardener_key() {
@@ -371,6 +371,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 definition: Some(pending.place),
                 ..unit.apply
             },
+            file: definition.file.clone(),
             gaps: unit.gaps,
             manifests,
             children,
@@ -431,6 +432,10 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             return;
         }
         files.retain(|file| inputs.contains(file.as_str()));
+        // What a chart renders is attributed to its release.
+        if files.is_empty() && inputs.len() == 1 {
+            files.extend(inputs.iter().next().map(|file| (*file).to_owned()));
+        }
         self.objects.insert(object.clone(), files);
     }
 
@@ -463,6 +468,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                     definition: Some(place),
                     ..apply
                 },
+                file: definition.file,
                 gaps: Vec::new(),
                 manifests: Vec::new(),
                 children: Vec::new(),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::io::Read;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use ruzstd::decoding::StreamingDecoder;
 use serde_json::Value;
@@ -49,7 +49,11 @@ fn names_in(folder: &str) -> BTreeSet<String> {
 
 /// The names and contents of a recording's compressed and uncompressed files.
 fn texts(name: &str) -> Vec<(String, String)> {
-    let path = directory().join(format!("{name}.jsonl"));
+    texts_in(&directory(), name)
+}
+
+fn texts_in(directory: &Path, name: &str) -> Vec<(String, String)> {
+    let path = directory.join(format!("{name}.jsonl"));
     let mut found = Vec::new();
     if let Ok(compressed) = std::fs::read(path.with_extension("jsonl.zst")) {
         let mut text = String::new();
@@ -85,6 +89,15 @@ pub fn cases(name: &str) -> Vec<Value> {
         }
     }
     cases
+}
+
+/// The cases of a checked-in recording of changes to repositories, such as `deployers/flux`.
+pub fn repository_cases(name: &str) -> Vec<Value> {
+    let texts = texts_in(&super::root().join("testdata/conformance"), name);
+    let lines = texts.iter().flat_map(|(_, text)| text.lines());
+    lines
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect()
 }
 
 /// Parses one line of a recording.

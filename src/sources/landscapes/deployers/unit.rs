@@ -126,6 +126,8 @@ pub(crate) enum GapScope {
     Objects,
     /// When the change edits the cause in a unit that has objects.
     Edit,
+    /// Like `Edit`, but not when the change removes the cause.
+    Addition,
     /// Objects or values are missing from the render. That matters when the change edits the cause or
     /// a file in one of these paths, or can affect the users of a profile.
     Unrendered(Vec<String>),

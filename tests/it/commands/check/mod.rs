@@ -5,6 +5,9 @@ mod confinement;
 mod copies;
 mod edits;
 mod flux;
+mod flux_builds;
+#[cfg(unix)]
+mod flux_recording;
 mod formats;
 #[cfg(unix)]
 mod git_trees;

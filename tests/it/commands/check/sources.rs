@@ -27,7 +27,7 @@ pub(super) fn helm_release(name: &str, chart: &str, spec: &str) -> String {
     format!(
         "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n\
          metadata: {{name: {name}, namespace: flux-system}}\nspec:\n  \
-         chart: {{spec: {{chart: {chart}, sourceRef: {{kind: GitRepository, name: flux-system}}}}}}\n  {spec}\n"
+         chart: {{spec: {{chart: {chart}, reconcileStrategy: Revision, sourceRef: {{kind: GitRepository, name: flux-system}}}}}}\n  {spec}\n"
     )
 }
 

@@ -120,7 +120,7 @@ pub(super) fn translate(
     unit.defects = build.find_defects();
     unit.undeployed = build.list_undeployed();
     unit.gaps.extend_from_slice(&source.gaps);
-    add_variables(object, context, &mut unit);
+    add_variables(object, definition, context, &mut unit);
     unit
 }
 

@@ -6,6 +6,7 @@ mod kustomization;
 mod patches;
 mod release;
 mod source;
+mod target_path;
 mod values;
 
 use serde_json::Value;
@@ -63,6 +64,7 @@ impl Deployer for Flux {
 
     fn is_source_object(&self, object: &Value) -> bool {
         string_at(object, "/apiVersion").starts_with("source.toolkit.fluxcd.io/")
+            || ObjectReference::to(object) == values::installation()
     }
 
     fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {
@@ -85,6 +87,7 @@ impl Deployer for Flux {
     fn list_references(&self, object: &Value, objects: &ObjectStore) -> Vec<ObjectReference> {
         let mut references = source::list_references(object, objects);
         references.extend(values::list_references(object).map(|(reference, _)| reference));
+        references.push(values::installation());
         references
     }
 

@@ -160,7 +160,11 @@ pub(super) fn translate(
         scope: GapScope::Edit,
     });
     job.entry_file.clone_from(file);
-    add_values(object, definition, context, &mut job, &mut unit);
+    let is_complete = add_values(object, definition, context, &mut job, &mut unit);
+    let skips_schema = |action: &&str| spec[action]["disableSchemaValidation"] == true;
+    if is_complete && !["install", "upgrade"].iter().any(skips_schema) {
+        job.validate_values(context.tree_at(&source.revision));
+    }
     unit.gaps.extend_from_slice(&source.gaps);
     unit.parts.push(UnitPart {
         revision: source.revision.clone(),

@@ -2,14 +2,17 @@
 
 use serde_json::{Value, json};
 
+use crate::base::model::version::Version;
 use crate::base::yaml;
 use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::definition::Definition;
+use crate::sources::landscapes::deployers::flux::target_path::{Assignment, merge};
 use crate::sources::landscapes::deployers::interface::UnitContext;
-use crate::sources::landscapes::deployers::objects::ObjectReference;
+use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::sources::landscapes::expressions::is_variable_name;
 use crate::sources::landscapes::render::RenderJob;
-use crate::sources::landscapes::variables::{UndefinedVariable, Variables};
+use crate::sources::landscapes::variables::{SecretVariable, UndefinedVariable, Variables};
 
 /// Returns the items of `substituteFrom` and `valuesFrom`, each with the object that it names.
 pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectReference, &Value)> {
@@ -40,14 +43,51 @@ fn read_key(object: &Value, key: &str) -> Option<String> {
     }
 }
 
+/// Returns the Namespace in which Flux is installed. Its labels tell the version.
+pub(super) fn installation() -> ObjectReference {
+    ObjectReference {
+        kind: "Namespace".to_owned(),
+        namespace: String::new(),
+        name: "flux-system".to_owned(),
+    }
+}
+
+/// Flux 2.9 made undefined variables an error. An unknown version counts as the newest.
+fn is_strict(objects: &ObjectStore) -> bool {
+    let version = objects.find(&installation()).and_then(|namespace| {
+        Version::parse(
+            namespace.object["metadata"]["labels"]["app.kubernetes.io/version"].as_str()?,
+        )
+    });
+    version.is_none_or(|version| (version.major, version.minor) >= (2, 9))
+}
+
 /// Sets the variables of `postBuild`, unless Flux substitutes nothing.
-pub(super) fn add_variables(object: &Value, context: &UnitContext<'_>, unit: &mut DeploymentUnit) {
-    let mut variables = Variables::default();
-    variables.undefined = UndefinedVariable::Empty;
+pub(super) fn add_variables(
+    object: &Value,
+    definition: &Definition,
+    context: &UnitContext<'_>,
+    unit: &mut DeploymentUnit,
+) {
+    let (mut variables, objects) = (Variables::default(), context.source.objects);
+    let (mut is_unknown, mut is_complete) = (false, true);
     for (reference, item) in list_references(object) {
-        let Some(found) = context.source.objects.find(&reference) else {
+        let Some(found) = objects.find(&reference) else {
+            is_complete = false;
             if item["optional"] != true {
-                variables.undefined = UndefinedVariable::Unknown;
+                is_unknown = true;
+                unit.gaps.push(UnitGap {
+                    file: definition.file.clone(),
+                    problem: format!(
+                        "has {}, which fails without the {} `{}`. That is not in the repository",
+                        definition.describe(),
+                        reference.kind,
+                        reference.name
+                    ),
+                    help: "add it, or correct the name".to_owned(),
+                    cause: json!(["substituteFrom", reference.kind, reference.name]),
+                    scope: GapScope::Addition,
+                });
             }
             continue;
         };
@@ -55,9 +95,11 @@ pub(super) fn add_variables(object: &Value, context: &UnitContext<'_>, unit: &mu
         for key in list_keys(&found.object) {
             let value = read_key(&found.object, key).filter(|_| reference.kind != "Secret");
             if value.is_none() {
-                variables
-                    .secret_files
-                    .insert(key.clone(), found.files.clone());
+                let secret = SecretVariable {
+                    file: found.files.first().unwrap_or(&definition.file).clone(),
+                    written: json!([found.object["data"][key], found.object["stringData"][key]]),
+                };
+                variables.secrets.insert(key.clone(), secret);
             }
             let value = value.map(|value| value.replace('\n', ""));
             variables.values.insert(key.clone(), value);
@@ -70,12 +112,23 @@ pub(super) fn add_variables(object: &Value, context: &UnitContext<'_>, unit: &mu
             .map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
         variables.values.insert(name.clone(), Some(text));
     }
-    let is_unknown = variables.undefined == UndefinedVariable::Unknown;
+    let invalid = variables
+        .values
+        .keys()
+        .filter(|name| !is_variable_name(name));
+    unit.defects
+        .extend(invalid.map(|name| format!("`{name}` is not a valid variable name")));
     let is_enabled =
         !variables.values.is_empty() || is_unknown || post_build["substituteStrategy"] == "Always";
-    if context.variables.is_some() && (!is_enabled || is_unknown) {
-        variables.undefined = UndefinedVariable::DefaultOnly;
-    }
+    variables.undefined = if context.variables.is_some() && (!is_enabled || is_unknown) {
+        UndefinedVariable::DefaultOnly
+    } else if is_unknown {
+        UndefinedVariable::Unknown
+    } else if is_complete && is_strict(objects) {
+        UndefinedVariable::Rejected
+    } else {
+        UndefinedVariable::Empty
+    };
     for (name, value) in context.variables.unwrap_or_default() {
         let known = variables.values.entry(name.clone()).or_default();
         known.get_or_insert_with(|| value.clone());
@@ -83,39 +136,81 @@ pub(super) fn add_variables(object: &Value, context: &UnitContext<'_>, unit: &mu
     unit.variables = (is_enabled || context.variables.is_some()).then_some(variables);
 }
 
-/// Passes `valuesFrom` and `values` to Helm.
+/// Passes `valuesFrom` and `values` to Helm in a file, since other users can read a command line.
+/// Returns whether all values are known.
 pub(super) fn add_values(
     object: &Value,
     definition: &Definition,
     context: &UnitContext<'_>,
     job: &mut RenderJob,
     unit: &mut DeploymentUnit,
-) {
+) -> bool {
+    let (mut values, mut is_complete) = (json!({}), true);
+    let inline = object["spec"]
+        .get("values")
+        .filter(|inline| !inline.is_null());
+    let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {
         let found = context.source.objects.find(&reference);
         let files = found.map_or(&[][..], |found| &found.files);
         unit.definitions.extend_from_slice(files);
         job.has_secret_values |= found.is_some() && reference.kind == "Secret";
         let key = item["valuesKey"].as_str().unwrap_or("values.yaml");
+        let subject = format!(
+            "the key `{key}` of the {} `{}`",
+            reference.kind, reference.name
+        );
+        let has_key = found.map(|found| list_keys(&found.object).any(|own| own == key));
         let text = found.and_then(|found| read_key(&found.object, key));
         match (text, string_at(item, "/targetPath")) {
-            (Some(text), "") => job.add_values(text),
-            (Some(text), path) => job.set_value(path, &text),
-            (None, _) if found.is_none() && item["optional"] == true => {}
-            (None, _) => unit.gaps.push(UnitGap {
-                file: files.first().unwrap_or(&definition.file).clone(),
-                problem: format!(
-                    "was used without the values that HelmRelease `{}` reads from {} `{}`, which are encrypted or not in the repository",
-                    definition.name, reference.kind, reference.name
-                ),
-                help: "keep the values of Gardener objects in the HelmRelease or in a ConfigMap"
-                    .to_owned(),
-                cause: json!(["valuesFrom", item]),
-                scope: GapScope::Unrendered(files.to_vec()),
-            }),
+            (Some(text), "") => match parse_values(&text) {
+                Some(parsed) => merge(&mut values, &parsed),
+                // Helm explains what is wrong.
+                None => job.add_values(text),
+            },
+            (Some(text), path) => match Assignment::parse(path, &text, item["literal"] == true) {
+                Some(assignments) => Assignment::apply_all(&assignments, &mut values, &mut inline),
+                None => unit.defects.push(format!(
+                    "{subject} cannot be assigned to `{path}`; to keep commas and braces, set `literal: true`"
+                )),
+            },
+            (None, _) if has_key != Some(true) && item["optional"] == true => {
+                is_complete &= found.is_some();
+            }
+            (None, _) if has_key == Some(false) => unit.defects.push(format!("{subject} does not exist")),
+            (None, _) => {
+                is_complete = false;
+                unit.gaps.push(UnitGap {
+                    file: files.first().unwrap_or(&definition.file).clone(),
+                    problem: format!(
+                        "was used without the values that HelmRelease `{}` reads from {} `{}`, which are encrypted or not in the repository",
+                        definition.name, reference.kind, reference.name
+                    ),
+                    help: "keep the values of Gardener objects in the HelmRelease or in a ConfigMap"
+                        .to_owned(),
+                    cause: json!(["valuesFrom", item]),
+                    scope: GapScope::Unrendered(files.to_vec()),
+                });
+            }
         }
     }
-    if let Some(values) = object["spec"].get("values") {
-        job.add_values(values.to_string());
+    merge(&mut values, &inline);
+    let text = values.to_string();
+    is_complete &= !text.contains("${");
+    if values != json!({}) {
+        job.add_values(text);
+    }
+    is_complete
+}
+
+fn parse_values(text: &str) -> Option<Value> {
+    let documents = yaml::read(text);
+    let first = documents.first().map_or(Some(Value::Null), |document| {
+        let root = document.readable().then(|| document.tree.root())?;
+        Some(root.map_or(Value::Null, |root| document.tree.to_json(root)))
+    });
+    match first? {
+        Value::Null => Some(json!({})),
+        values => Some(values).filter(Value::is_object),
     }
 }
