@@ -3,8 +3,6 @@
 //! Deployers translate their own objects, fields and annotations into these types, so that the
 //! simulated apply knows no deployer by name.
 
-#![expect(dead_code, reason = "no deployer produces units yet")]
-
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
 use crate::base::source::Place;
 

@@ -91,6 +91,9 @@ impl ManifestLoader<'_> {
         other: Option<&LoadedUnit>,
         is_head: bool,
     ) {
+        if self.is_excluded(&gap.file) {
+            return;
+        }
         let is_edited = other.is_some_and(|other| !has_gap(other, gap));
         let has_objects =
             |unit: &LoadedUnit| !unit.apply.members.is_empty() || !unit.children.is_empty();
@@ -155,7 +158,10 @@ impl ManifestLoader<'_> {
         });
         for (path, reason) in undeployed {
             let problem = format!("is not deployed, because {reason}");
-            let message = format!("{} was not checked: it {problem}", self.display_name(&path));
+            let message = format!(
+                "{} {problem}, so the edit was not checked",
+                self.display_name(&path)
+            );
             self.add_note(&path, UNRENDERED_EDIT, message, "");
             self.cache.unchecked.entry(path).or_insert(problem);
         }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
-use crate::sources::landscapes::content::contains_gardener_objects;
+use crate::sources::landscapes::content::{contains_gardener_objects, parse_documents};
 use crate::sources::landscapes::deployers::{
     Definition, DeployerKind, DeploymentUnit, GapScope, ObjectReference, PartContent,
     SourceRevision, UndeployedFile, UnitGap, UnitPart, UnitPolicy, is_source_object,
@@ -194,19 +194,27 @@ impl ManifestLoader<'_> {
         error.is_defect().then(|| error.to_string())
     }
 
-    /// The rules report what is wrong in a file of Gardener objects, with a position.
     fn find_defects(&mut self, manifests: &[InputFile], policy: &dyn UnitPolicy) -> Vec<String> {
         let outlines: Vec<_> = manifests.iter().map(|input| self.outline(*input)).collect();
-        let (mut documents, label) = (Vec::new(), self.base.and_then(|base| base.label.as_deref()));
+        let label = self.base.and_then(|base| base.label.as_deref());
+        let (mut documents, mut definitions) = (Vec::new(), HashMap::new());
         for (manifest, outline) in manifests.iter().zip(&outlines) {
             let source = self.sources.get(manifest.file);
             // A defect has to read alike in both revisions.
             let name = label.and_then(|label| source.name().strip_prefix(label)?.strip_prefix(':'));
-            let others = outline.iter().filter(|document| match document.identity() {
-                Some(_) => document.gardener_key().is_none(),
-                None => !(document.object.is_null() && contains_gardener_objects(source.text())),
-            });
-            documents.extend(others.map(|document| (name.unwrap_or(source.name()), document)));
+            for document in outline.iter() {
+                let text = document.span.map_or("", |span| source.slice(span));
+                // The rules report these problems of Gardener objects, with a position.
+                let is_reported = match document.gardener_key() {
+                    Some(key) => definitions
+                        .insert(key, text)
+                        .is_some_and(|other| parse_documents(other) != parse_documents(text)),
+                    None => document.object.is_null() && contains_gardener_objects(source.text()),
+                };
+                if !is_reported {
+                    documents.push((name.unwrap_or(source.name()), document));
+                }
+            }
         }
         policy.find_defects(&documents)
     }

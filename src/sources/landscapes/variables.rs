@@ -114,7 +114,10 @@ impl Variables {
         {
             let tree = &document.tree;
             if !document.readable() {
-                expand(&text[document.span.range()], &mut evaluation);
+                let lines = text[document.span.range()].lines();
+                for line in lines.filter(|line| !line.trim_start().starts_with('#')) {
+                    expand(line, &mut evaluation);
+                }
             } else if !is_disabled(tree) {
                 for node in tree.ids() {
                     if let NodeValue::String(value) = tree.value(node) {

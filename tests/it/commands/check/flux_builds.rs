@@ -66,6 +66,11 @@ fn an_unknown_field_matters_only_for_the_objects_of_its_unit() {
     assert_edit(&dir, (GARDEN, "10m", "5m"), &[]);
     assert_edit(
         &dir,
+        ("cluster/team.yaml", "name: flux-system", "name: flux"),
+        &[UNKNOWN],
+    );
+    assert_edit(
+        &dir,
         ("garden/web.yaml", "spec:", "# A comment\nspec:"),
         &[],
     );
@@ -165,6 +170,10 @@ fn a_file_that_flux_cannot_build_stops_the_change_that_adds_it() {
         (
             config_map,
             "the ConfigMap `a` is in both garden/a.yaml and garden/b.yaml",
+        ),
+        (
+            &fixture("profile.yaml"),
+            "is in both garden/b.yaml and garden/profile.yaml",
         ),
         (secret, "`decryption` is not set"),
         ("a: [", "garden/b.yaml is not valid YAML"),

@@ -24,7 +24,7 @@ use crate::sources::landscapes::deployers::flux::values::add_variables;
 use crate::sources::landscapes::deployers::interface::UnitContext;
 use crate::sources::landscapes::deployers::objects::ObjectReference;
 use crate::sources::landscapes::deployers::unit::{
-    DeploymentUnit, PartContent, UndeployedFile, UnitPart,
+    DeploymentUnit, PartContent, SourceRevision, UndeployedFile, UnitPart,
 };
 use crate::sources::landscapes::helm::CHART_FILE;
 use crate::sources::landscapes::kustomize::is_remote_reference;
@@ -117,7 +117,9 @@ pub(super) fn translate(
             revision: source.revision.clone(),
             content,
         }));
-    unit.defects = build.find_defects();
+    if !matches!(source.revision, SourceRevision::Unavailable) {
+        unit.defects = build.find_defects();
+    }
     unit.undeployed = build.list_undeployed();
     unit.gaps.extend_from_slice(&source.gaps);
     add_variables(object, definition, context, &mut unit);

@@ -256,6 +256,22 @@ impl<'c> FluxSource<'c> {
         };
         if let Some(found) = found {
             source.add_gaps(found.files.first().unwrap_or(&definition.file), definition);
+        } else if reference.name != OWN_SOURCE || source.finder.find(&own_source()).is_some() {
+            let ObjectReference {
+                kind,
+                namespace,
+                name,
+            } = reference;
+            source.gaps.push(UnitGap {
+                file: definition.file.clone(),
+                problem: format!(
+                    "makes {} read the {kind} `{namespace}/{name}`, which is not defined in the repository",
+                    definition.describe()
+                ),
+                help: "add it, or correct the reference".to_owned(),
+                cause: json!(["sourceRef", kind, namespace, name]),
+                scope: GapScope::Addition,
+            });
         }
         source
     }

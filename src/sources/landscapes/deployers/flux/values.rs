@@ -79,7 +79,7 @@ pub(super) fn add_variables(
                 unit.gaps.push(UnitGap {
                     file: definition.file.clone(),
                     problem: format!(
-                        "has {}, which fails without the {} `{}`. That is not in the repository",
+                        "has {}, which needs the {} `{}`, but that is not in the repository",
                         definition.describe(),
                         reference.kind,
                         reference.name
