@@ -21,6 +21,10 @@ pub(crate) const PLACEHOLDER: &str = "input/placeholder";
 pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
 /// The code of a finding about a changed object that `--server-dry-run` has no answer for.
 pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
+/// The code of a finding about an edit or a removal that the deployer does not carry out.
+pub(crate) const NOT_APPLIED: &str = "check/not-applied";
+/// The code of a finding about objects whose unit is renamed, removed, left or resumed.
+pub(crate) const UNIT_CHANGED: &str = "check/unit-changed";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -45,6 +49,8 @@ pub(crate) enum CoverageGap {
     UnreadDocument,
     AmbiguousObject,
     UnrenderedEdit,
+    NotApplied,
+    ChangedUnit,
     MissingProfile,
     UndeterminedValue,
     Placeholder,
@@ -65,6 +71,8 @@ impl CoverageGap {
     pub(crate) fn from_code(code: &str) -> Option<Self> {
         match code {
             UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
+            NOT_APPLIED => Some(Self::NotApplied),
+            UNIT_CHANGED => Some(Self::ChangedUnit),
             SHOOT_NOT_STORED => Some(Self::ShootNotStored),
             PARTIAL_FLEET => Some(Self::PartialFleet),
             UNDEPLOYED_EDIT | EXPORT_DIFFERS => Some(Self::UnknownStoredState),
@@ -77,9 +85,11 @@ impl CoverageGap {
 
     pub(crate) fn question(self) -> CoverageQuestion {
         match self {
-            Self::UnreadFile | Self::UnreadDocument | Self::UnrenderedEdit => {
-                CoverageQuestion::EditsRendered
-            }
+            Self::NotApplied
+            | Self::ChangedUnit
+            | Self::UnreadFile
+            | Self::UnreadDocument
+            | Self::UnrenderedEdit => CoverageQuestion::EditsRendered,
             Self::MissingProfile
             | Self::UndeterminedValue
             | Self::Placeholder

@@ -137,7 +137,8 @@ pub(crate) fn find_files(
 
 const GIT_FILES: [&str; 5] = [".git", ".gitattributes", ".gitignore", ".gitkeep", ".keep"];
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
-    load it with `file()` or `templatefile()`, and pass that file to cpcap";
+    load it with `file()` or `templatefile()`, and pass that file to cpcap, or pass the rendered \
+    manifests to `cpcap check --rendered`";
 
 fn read_files(
     files: DiscoveredFiles,

@@ -5,12 +5,14 @@ use std::sync::OnceLock;
 
 use crate::analysis::landscape::create_only::{StoredInstance, classify_stored_instances};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::base::deployment::ApplyMode;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::ProfileReference;
 use crate::base::source::Sources;
+use crate::base::source::units::Membership;
 use crate::base::yaml::YamlDocument;
 
 impl<'t> ObjectSpec<'t> {
@@ -59,6 +61,21 @@ impl<'t> DecodedObject<'t> {
     pub(crate) fn is_stored_state(&self, sources: &Sources) -> bool {
         sources.deployment().stored_files.contains(&self.file.0)
     }
+
+    pub(crate) fn apply_mode(&self, sources: &Sources) -> ApplyMode {
+        sources.apply_mode(|| self.object.owned_key())
+    }
+
+    /// The unit that applies the object in the new revision.
+    pub(crate) fn membership<'s>(&self, sources: &'s Sources) -> Option<Membership<'s>> {
+        let units = Some(&sources.units.new).filter(|units| !units.is_empty())?;
+        units.find(&self.object.owned_key())
+    }
+
+    /// Whether its deployer leaves the object alone once it exists.
+    pub(crate) fn is_withheld(&self, sources: &Sources) -> bool {
+        !sources.units.is_empty() && sources.units.withholds_updates(&self.object.owned_key())
+    }
 }
 
 impl<'t> Landscape<'t> {
@@ -68,6 +85,20 @@ impl<'t> Landscape<'t> {
         landscape.items.reserve_exact(objects.size_hint().0);
         objects.for_each(|object| landscape.push(object));
         landscape
+    }
+
+    pub(crate) fn add_objects(&mut self, objects: impl IntoIterator<Item = DecodedObject<'t>>) {
+        objects.into_iter().for_each(|object| self.push(object));
+    }
+
+    /// Replaces each object with the result of `convert`, if there is one.
+    pub(crate) fn rewrite(
+        &mut self,
+        convert: impl FnMut(DecodedObject<'t>) -> Option<DecodedObject<'t>>,
+    ) {
+        self.by_kind.clear();
+        let items = std::mem::take(&mut self.items);
+        self.add_objects(items.into_iter().filter_map(convert));
     }
 
     /// Removes and returns the exported objects of this context that also have a manifest.

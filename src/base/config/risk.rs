@@ -76,8 +76,8 @@ risk_kinds! {
         "A Shoot is deleted. It is a risk only with `check.protect`.",
         "Keep the manifest, or get the deletion approved and accept the risk for the Shoot.";
     ShootRenamed = 11, "shootRenamed",
-        "A Shoot is renamed, which deletes its cluster and creates an empty one.",
-        "Keep the name. To move to a new cluster, add it first and remove the old one in a later change.";
+        "A Shoot is renamed or leaves the deployer's object that owns it, which can delete its cluster.",
+        "Keep the name. To move to a new cluster, add it first and remove the old one in a later change. Turn off pruning and deletion before you rename its owner.";
     ShootHibernated = 18, "shootHibernated",
         "A Shoot hibernates, now or by schedule. It is a risk only with `check.protect`.",
         "Remove `hibernation` from the Shoot, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";

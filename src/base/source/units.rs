@@ -3,19 +3,23 @@
 //! Deployers translate their own objects, fields and annotations into these types, so that the
 //! simulated apply knows no deployer by name.
 
+use std::collections::{HashMap, HashSet};
+use std::fmt;
+
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::source::Place;
+use crate::base::source::{Place, Sources};
 
 /// The units of a landscape in two revisions. An object that is in no unit is applied in the
 /// landscape's mode and in any order, and is deleted together with its manifest.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct LandscapeUnits {
-    pub old: Vec<ApplyUnit>,
-    pub new: Vec<ApplyUnit>,
+    /// `None` if only one revision was loaded.
+    pub old: Option<RevisionUnits>,
+    pub new: RevisionUnits,
 }
 
 /// Identifies a unit in both revisions.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct UnitId {
     /// The kind of the deployer's object, such as `HelmRelease`.
     pub kind: &'static str,
@@ -23,8 +27,17 @@ pub(crate) struct UnitId {
     pub name: String,
 }
 
+impl fmt::Display for UnitId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let separator = if self.namespace.is_empty() { "" } else { "/" };
+        let (namespace, name) = (self.namespace.escape_debug(), self.name.escape_debug());
+        write!(f, "{} `{namespace}{separator}{name}`", self.kind)
+    }
+}
+
 /// What one Flux Kustomization, HelmRelease or Argo CD Application applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent settings")]
 pub(crate) struct ApplyUnit {
     pub id: UnitId,
     /// The deployer's object.
@@ -36,12 +49,35 @@ pub(crate) struct ApplyUnit {
     pub after: Vec<UnitId>,
     /// Whether the unit applies and deletes nothing.
     pub is_suspended: bool,
+    /// Whether the unit deletes the objects whose manifests it no longer has.
+    pub prunes: bool,
     /// Whether removing or renaming the unit deletes its objects.
     pub deletes_on_removal: bool,
     /// Whether the unit reapplies its manifests as soon as a stored object differs from them.
     pub heals_drift: bool,
     /// The CloudProfiles, NamespacedCloudProfiles and Shoots.
     pub members: Vec<UnitMember>,
+}
+
+impl ApplyUnit {
+    /// Stands for the deployer's object that applies a directory, if that is not in the repository.
+    pub(crate) fn for_directory(path: &str, mode: ApplyMode) -> Self {
+        Self {
+            id: UnitId {
+                kind: "the deployer of",
+                namespace: String::new(),
+                name: path.to_owned(),
+            },
+            definition: None,
+            mode,
+            after: Vec::new(),
+            is_suspended: false,
+            prunes: true,
+            deletes_on_removal: true,
+            heals_drift: false,
+            members: Vec::new(),
+        }
+    }
 }
 
 /// How a unit treats one of its objects.
@@ -53,11 +89,28 @@ pub(crate) struct UnitMember {
     /// Lower waves are applied first, and a rejection in one blocks the later ones.
     pub wave: i64,
     pub updates: UpdatePolicy,
-    /// Whether the object is deleted when the unit no longer has its manifest.
+    /// False if the object is exempt from [`ApplyUnit::prunes`].
     pub is_pruned: bool,
+    /// True if the object is exempt from [`ApplyUnit::deletes_on_removal`].
+    pub outlives_unit: bool,
     /// JSON pointers to the fields of an existing object that keep their stored values. A segment
     /// `*` stands for every item of a list.
     pub kept_fields: Vec<String>,
+}
+
+impl UnitMember {
+    /// Describes an object for which its unit makes no exception.
+    pub(crate) fn new(key: OwnedObjectKey) -> Self {
+        Self {
+            key,
+            mode: None,
+            wave: 0,
+            updates: UpdatePolicy::default(),
+            is_pruned: true,
+            outlives_unit: false,
+            kept_fields: Vec::new(),
+        }
+    }
 }
 
 /// Which requests a unit sends for an object.
@@ -67,4 +120,139 @@ pub(crate) enum UpdatePolicy {
     CreateAndUpdate,
     CreateOnly,
     Never,
+}
+
+/// An object, together with its unit.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Membership<'u> {
+    pub unit: &'u ApplyUnit,
+    pub member: &'u UnitMember,
+}
+
+impl Membership<'_> {
+    /// Whether the manifest is sent for an object that exists.
+    pub(crate) fn is_updated(self) -> bool {
+        !self.unit.is_suspended && self.member.updates == UpdatePolicy::CreateAndUpdate
+    }
+
+    pub(crate) fn is_created(self) -> bool {
+        !self.unit.is_suspended && self.member.updates != UpdatePolicy::Never
+    }
+
+    fn mode(self) -> ApplyMode {
+        self.member.mode.unwrap_or(self.unit.mode)
+    }
+}
+
+/// The units of one revision.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RevisionUnits {
+    units: Vec<ApplyUnit>,
+    by_id: HashMap<UnitId, usize>,
+    /// The positions of the units that have an object, each with that of the member.
+    by_object: HashMap<OwnedObjectKey, Vec<(usize, usize)>>,
+}
+
+impl RevisionUnits {
+    pub(crate) fn new(units: Vec<ApplyUnit>) -> Self {
+        let mut index = Self::default();
+        for (position, unit) in units.iter().enumerate() {
+            index.by_id.insert(unit.id.clone(), position);
+            for (number, member) in unit.members.iter().enumerate() {
+                let places = index.by_object.entry(member.key.clone()).or_default();
+                places.push((position, number));
+            }
+        }
+        Self { units, ..index }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_object.is_empty()
+    }
+
+    pub(crate) fn get(&self, id: &UnitId) -> Option<&ApplyUnit> {
+        self.units.get(*self.by_id.get(id)?)
+    }
+
+    pub(crate) fn memberships(&self) -> impl Iterator<Item = Membership<'_>> {
+        self.units.iter().flat_map(|unit| {
+            let members = unit.members.iter();
+            members.map(move |member| Membership { unit, member })
+        })
+    }
+
+    /// Lists the units that have an object. Several may include the same profile.
+    pub(crate) fn find_all(&self, key: &OwnedObjectKey) -> Vec<Membership<'_>> {
+        let places = self.by_object.get(key).into_iter().flatten();
+        let to_membership = |&(position, number): &(usize, usize)| {
+            let unit: &ApplyUnit = &self.units[position];
+            let member = &unit.members[number];
+            Membership { unit, member }
+        };
+        places.map(to_membership).collect()
+    }
+
+    /// Returns the unit of an object, preferring one that updates it.
+    pub(crate) fn find(&self, key: &OwnedObjectKey) -> Option<Membership<'_>> {
+        let all = self.find_all(key).into_iter();
+        all.min_by_key(|found| (!found.is_updated(), !found.is_created()))
+    }
+
+    /// Lists the units that `unit` waits for, directly or not. In a cycle, that includes itself.
+    pub(crate) fn list_dependencies<'u>(&'u self, unit: &'u ApplyUnit) -> Vec<&'u ApplyUnit> {
+        let (mut found, mut seen) = (Vec::new(), HashSet::new());
+        let mut pending: Vec<&UnitId> = unit.after.iter().rev().collect();
+        while let Some(id) = pending.pop() {
+            if let Some(dependency) = self.get(id).filter(|_| seen.insert(id)) {
+                found.push(dependency);
+                pending.extend(dependency.after.iter().rev());
+            }
+        }
+        found
+    }
+}
+
+impl LandscapeUnits {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.new.is_empty() && self.old.as_ref().is_none_or(RevisionUnits::is_empty)
+    }
+
+    /// Whether a unit of the old revision deletes an object once it no longer has its manifest.
+    pub(crate) fn deletes(&self, old: Membership<'_>) -> bool {
+        match self.new.get(&old.unit.id) {
+            Some(unit) => unit.prunes && !unit.is_suspended && old.member.is_pruned,
+            None => old.unit.deletes_on_removal && !old.member.outlives_unit,
+        }
+    }
+
+    /// Whether a unit has or had the object, and none sends an update for it.
+    pub(crate) fn withholds_updates(&self, key: &OwnedObjectKey) -> bool {
+        match self.new.find(key) {
+            Some(found) => !found.is_updated(),
+            None => self.old.iter().any(|old| old.find(key).is_some()),
+        }
+    }
+}
+
+impl Sources {
+    /// Returns how an object is applied: in the selected mode, or else in that of its unit.
+    pub(crate) fn apply_mode(&self, key: impl FnOnce() -> OwnedObjectKey) -> ApplyMode {
+        let deployment = self.deployment();
+        let is_selected =
+            !deployment.is_apply_mode_assumed || deployment.apply_mode != ApplyMode::default();
+        if is_selected || self.units.new.is_empty() {
+            return deployment.apply_mode;
+        }
+        let found = self.units.new.find(&key());
+        found.map_or(deployment.apply_mode, Membership::mode)
+    }
+
+    /// Returns the mode of the landscape's first profile.
+    pub(crate) fn profile_apply_mode(&self) -> ApplyMode {
+        let mut keys = self.units.new.memberships().map(|found| &found.member.key);
+        match keys.find(|key| !key.is_shoot()) {
+            Some(key) => self.apply_mode(|| key.clone()),
+            None => self.deployment().apply_mode,
+        }
+    }
 }

@@ -10,6 +10,7 @@ use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::merge_request;
+use crate::check::apply::slots::Slot;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::check::rules::change::{apply_order, circular_dependency, removed_in_use};
 
@@ -74,9 +75,13 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
                     "first update the objects that use this entry, then change it in a separate \
                      pull request",
                 );
+                let slot =
+                    |item: &DecodedObject<'_>| Slot::new(&item.object.owned_key(), store.sources);
+                let own = slot(result.request.manifest);
+                let mut users = waiting.iter().filter(|(dependent, ..)| *dependent > kind);
                 circular_dependency::report(
                     result.request.manifest,
-                    store.mode,
+                    users.any(|(.., user)| own.shares_dry_run(slot(user.base))),
                     &mut result.findings,
                 );
             }

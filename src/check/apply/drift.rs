@@ -7,6 +7,7 @@ use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::check::apply::admission::find_rejection;
+use crate::check::apply::kept::KeptFields;
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_drift};
@@ -39,6 +40,7 @@ pub(super) fn report_version_changes<'a>(
         let applied = old
             .last_applied
             .map(|manifest| ShootVersions::read(manifest.cursor()));
+        let kept = KeptFields::for_object(manifest, before.sources);
         let contents = [old.content(), new.content()];
         let [old, new] = contents
             .each_ref()
@@ -52,7 +54,7 @@ pub(super) fn report_version_changes<'a>(
                     .get(field)
                     .is_none_or(|old| (old.image, *old.version) != (field.image, *field.version))
             });
-            if is_edited {
+            if is_edited || kept.contains(field.path().steps()) {
                 continue;
             }
             if field.is_partial() {
@@ -109,12 +111,13 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
                 .filter(|field| (field.image, *field.version) == (stored.image, *stored.version))?;
             Some((field, *target))
         });
-        for (field, target) in outdated {
+        let kept = KeptFields::for_object(manifest, before.sources);
+        for (field, target) in outdated.filter(|(field, _)| !kept.contains(field.path().steps())) {
             version_drift::report_likely(
                 manifest,
                 field,
                 target,
-                before.mode,
+                before.mode_of(manifest),
                 &mut result.findings,
             );
         }

@@ -3,47 +3,24 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::deployment::ApplyMode;
+use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::check::apply::admission::{find_rejection, is_rejection};
+use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::passes::AppliedObject;
+use crate::check::apply::slots::Slot;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::check::rules::change::{dry_run_order, rejected_on_reapply};
 
-/// Rejects the objects of an otherwise accepted change that fail a dry run against `before`.
-pub(super) fn require_dry_run<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
-    let mut changed: Vec<_> = results
-        .iter_mut()
-        .filter(|result| result.status == ApplyStatus::Stored)
-        .collect();
-    changed.stable_sort_by_key(|result| result.request.kind());
-    let requests: Vec<_> = changed.iter().map(|result| result.request).collect();
-    let responses = dry_run_all(before, &requests);
-    if !responses.iter().any(is_failure) {
-        return;
-    }
-    let help = dry_run_order::describe_split(&split_change(before.clone(), requests));
-    for (result, response) in changed.into_iter().zip(responses) {
-        if is_failure(&response) {
-            let (manifest, rejection) =
-                (result.request.manifest, find_rejection(&response.findings));
-            dry_run_order::report(manifest, rejection, &help, &mut result.findings);
-            result.status = ApplyStatus::Rejected;
-        }
-    }
-}
-
-fn is_failure(response: &ApplyResponse) -> bool {
-    response.status == ApplyStatus::Rejected
-}
-
-/// Dry-runs `requests`, which are sorted by kind. An object whose profile is yet to be created is
-/// rejected without a finding.
-fn dry_run_all<'a>(store: &Store<'a>, requests: &[ApplyRequest<'a>]) -> Vec<ApplyResponse> {
-    let uncreated: HashSet<_> = requests
+/// Dry-runs `requests`, which are sorted by kind. An object whose profile is among `pending`, and
+/// yet to be created, is rejected without a finding.
+pub(super) fn dry_run_all<'a>(
+    store: &Store<'a>,
+    requests: &[ApplyRequest<'a>],
+    pending: &[ApplyRequest<'a>],
+) -> Vec<ApplyResponse> {
+    let uncreated: HashSet<_> = pending
         .iter()
         .filter(|request| store.get(request.id).is_none())
         .map(|request| object_name(request.manifest))
@@ -64,14 +41,14 @@ fn dry_run_all<'a>(store: &Store<'a>, requests: &[ApplyRequest<'a>]) -> Vec<Appl
 }
 
 /// Divides a change into steps that each pass a dry run once the earlier steps are applied.
-fn split_change<'a>(
+pub(super) fn split_change<'a>(
     mut store: Store<'a>,
     mut pending: Vec<ApplyRequest<'a>>,
 ) -> Vec<Vec<&'a DecodedObject<'a>>> {
     let mut steps = Vec::new();
     while !pending.is_empty() {
         let (mut ready, mut blocked) = (Vec::new(), Vec::new());
-        for (request, response) in pending.iter().zip(dry_run_all(&store, &pending)) {
+        for (request, response) in pending.iter().zip(dry_run_all(&store, &pending, &pending)) {
             match response.status {
                 ApplyStatus::Stored => ready.push(*request),
                 ApplyStatus::Rejected => blocked.push(*request),
@@ -102,7 +79,9 @@ pub(super) fn resend_unchanged<'a>(
     let children: Vec<_> = results
         .iter_mut()
         .filter(|result| {
-            !result.is_rejected() && result.request.kind() == ObjectKind::NamespacedCloudProfile
+            !result.is_rejected()
+                && result.request.kind() == ObjectKind::NamespacedCloudProfile
+                && after.mode_of(result.request.manifest).is_server_side()
         })
         .collect();
     let ids: Vec<_> = children.iter().map(|result| result.request.id).collect();
@@ -117,7 +96,9 @@ pub(super) fn resend_unchanged<'a>(
                 rejected_on_reapply::report(manifest, rejection, findings);
             }
             (ApplyStatus::Unchanged, None, Some(_)) => findings.extend_from_slice(&new),
-            (ApplyStatus::Unchanged, Some(rejection), None) if after.mode == ApplyMode::Flux => {
+            (ApplyStatus::Unchanged, Some(rejection), None)
+                if shares_dry_run_with_parent(result.request, after) =>
+            {
                 let help = "this unchanged object is valid only with the new parent. Make it valid \
                             with the current parent in an earlier pull request";
                 dry_run_order::report(manifest, Some(rejection), help, findings);
@@ -128,4 +109,16 @@ pub(super) fn resend_unchanged<'a>(
             result.status = ApplyStatus::Rejected;
         }
     }
+}
+
+fn shares_dry_run_with_parent(child: ApplyRequest<'_>, store: &Store<'_>) -> bool {
+    child.referenced_profile().is_some_and(|(kind, _, name)| {
+        let parent = OwnedObjectKey {
+            kind,
+            namespace: String::new(),
+            name: name.to_owned(),
+        };
+        let child = Slot::new(&child.manifest.object.owned_key(), store.sources);
+        child.shares_dry_run(Slot::new(&parent, store.sources))
+    })
 }

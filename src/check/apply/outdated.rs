@@ -8,8 +8,10 @@ use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::source::Sources;
 use crate::base::yaml::{self, YamlDocument};
 use crate::check::apply::admission::is_rejection;
+use crate::check::apply::kept::KeptFields;
 use crate::check::apply::object::{MergedRequest, StoredObject, object_name};
 use crate::check::apply::simulation::ObjectChange;
 use crate::check::apply::store::{BATCH_SIZE, Store};
@@ -52,7 +54,7 @@ impl<'t> OutdatedExports<'t> {
                 continue;
             };
             stored.push((id, position));
-            let Some(edits) = compare_with_base(export, changes[id], store.mode) else {
+            let Some(edits) = compare_with_base(export, changes[id], store.sources) else {
                 continue;
             };
             if edits.is_reverted && export.object.kind == ObjectKind::Shoot {
@@ -151,7 +153,7 @@ impl<'t> OutdatedExports<'t> {
 fn compare_with_base(
     export: &DecodedObject<'_>,
     change: ObjectChange<'_>,
-    mode: ApplyMode,
+    sources: &Sources,
 ) -> Option<PendingEdits> {
     let base = change.old.filter(|base| {
         base.is_decoded()
@@ -164,7 +166,7 @@ fn compare_with_base(
     let documents = yaml::read(annotation);
     let recorded = documents
         .first()
-        .filter(|document| mode == ApplyMode::Client && document.readable())
+        .filter(|document| base.apply_mode(sources) == ApplyMode::Client && document.readable())
         .and_then(|document| {
             Some(Cursor::new(
                 &document.tree,
@@ -181,6 +183,11 @@ fn compare_with_base(
             .filter(|_| change.is_changed)
             .map(DecodedObject::cursor),
     };
-    let edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
+    let mut edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
+    let kept = KeptFields::for_object(base, sources);
+    edits.overlay.retain(|path| !kept.contains(path));
+    edits
+        .unattributed
+        .retain(|path| !kept.contains(path.steps()));
     (edits.is_reverted || !edits.overlay.is_empty()).then_some(edits)
 }

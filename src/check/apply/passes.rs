@@ -7,7 +7,6 @@ use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, object_name};
-use crate::check::apply::request::merge_request;
 use crate::check::apply::store::{ApplyStatus, Store};
 
 /// The final result for one manifest of a revision.
@@ -95,7 +94,7 @@ impl<'a> Store<'a> {
     fn replace_all(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<AppliedObject<'a>> {
         let merged: Vec<_> = requests
             .iter()
-            .map(|request| merge_request(*request, self.get(request.id), self.mode).0)
+            .map(|request| self.merge(*request).0)
             .collect();
         for request in &merged {
             self.set(request.id, Some(request.object.clone()));

@@ -63,13 +63,12 @@ fn is_field_error(finding: &Finding) -> bool {
 }
 
 fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) {
-    let merge = |mode| -> Vec<_> {
-        let requests = results.iter().map(|result| result.request);
-        requests
-            .map(|request| merge_request(request, store.get(request.id), mode).0)
-            .collect()
+    let merge = |result: &&mut AppliedObject<'a>| {
+        let (request, stored) = (result.request, store.get(result.request.id));
+        let replacement = merge_request(request, stored, ApplyMode::Replace).0;
+        (store.merge(request).0, replacement)
     };
-    let (merged, replacements) = (merge(store.mode), merge(ApplyMode::Replace));
+    let (merged, replacements): (Vec<_>, Vec<_>) = results.iter().map(merge).unzip();
     let remaining = store.validate(&Vec::from_iter(&replacements));
     let defaulted = store.with_defaults(&replacements, false);
     let mut suspects = Vec::new();
@@ -84,7 +83,13 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
                 continue;
             }
             if let Some(entry) = find_retained_entry(&merged[object], field.steps()) {
-                explain_entry(finding, &merged[object], entry, export, store.mode);
+                explain_entry(
+                    finding,
+                    &merged[object],
+                    entry,
+                    export,
+                    store.mode_of(manifest),
+                );
             } else if let Some(fields) = stale.get(enclosing_entry(field.steps())) {
                 suspects.push(Suspect {
                     object,
@@ -128,7 +133,8 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
                 for suspect in *group {
                     let finding = &mut results[suspect.object].findings[suspect.finding];
                     if !remaining.contains(&(finding.rule, &finding.field)) {
-                        finding.help = Some(describe_fix(&suspect.attempts[attempt], store.mode));
+                        let mode = store.mode_of(merged[suspect.object].object.base);
+                        finding.help = Some(describe_fix(&suspect.attempts[attempt], mode));
                         solved.insert((suspect.object, suspect.finding));
                     }
                 }

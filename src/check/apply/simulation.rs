@@ -12,9 +12,9 @@ use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
 };
 use crate::check::apply::passes::AppliedObject;
-use crate::check::apply::request::{foreign_fields, merge_request};
-use crate::check::apply::store::{BATCH_SIZE, Store};
-use crate::check::apply::{advice, drift, dry_run, retained};
+use crate::check::apply::request::foreign_fields;
+use crate::check::apply::store::{ApplyStatus, BATCH_SIZE, Store};
+use crate::check::apply::{advice, drift, dry_run, order, retained};
 use crate::check::rules::change::unknown_stored_state;
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
 
@@ -87,7 +87,7 @@ impl<'a> Simulation<'a> {
     pub(crate) fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let merge = |request: &ApplyRequest<'a>| {
             let stored = self.before.get(request.id);
-            let (merged, _) = merge_request(*request, stored, self.before.mode);
+            let (merged, _) = self.before.merge(*request);
             match stored.filter(|_| self.drifted.contains(&request.id)) {
                 Some(stored) => with_stored_versions(merged.object, stored).content(),
                 None => merged.content,
@@ -98,9 +98,7 @@ impl<'a> Simulation<'a> {
 
     /// Like [`Self::merged`], with the defaults of an update, whether or not it is admitted.
     pub(super) fn defaulted(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
-        let merge = |request: &ApplyRequest<'a>| {
-            merge_request(*request, self.before.get(request.id), self.before.mode).0
-        };
+        let merge = |request: &ApplyRequest<'a>| self.before.merge(*request).0;
         let merged: Vec<_> = requests.iter().map(merge).collect();
         let objects = self.after.with_defaults(&merged, true);
         MaterializedObjects(objects.iter().map(StoredObject::content).collect())
@@ -191,6 +189,8 @@ pub(super) fn simulate<'a>(
                 );
             }
         }
+    } else if !objects.iter().any(AppliedObject::is_rejected) {
+        order::require_order(&mut objects, &before);
     }
     // An unchanged Shoot in the context is affected by a selected profile, so it is reported too.
     objects.retain(|object| {
@@ -223,15 +223,19 @@ fn explain_results<'a>(
         advice::explain_dependencies(objects, after);
         advice::explain_profile_restrictions(objects, before);
         advice::explain_existing_errors(objects, before);
-    } else if after.mode == ApplyMode::Flux {
-        dry_run::require_dry_run(objects, before);
     } else {
-        advice::report_order(objects, before, findings);
+        order::require_order(objects, before);
+        // A deployer retries by itself.
+        let is_applied_by_hand = |object: &AppliedObject<'a>| {
+            object.status == ApplyStatus::Stored
+                && object.request.manifest.membership(before.sources).is_none()
+        };
+        if after.mode != ApplyMode::Flux && objects.iter().any(is_applied_by_hand) {
+            advice::report_order(objects, before, findings);
+        }
     }
     advice::point_to_old_manifests(objects, after);
-    if after.mode.is_server_side() {
-        dry_run::resend_unchanged(objects, before, after);
-    }
+    dry_run::resend_unchanged(objects, before, after);
     let settled = drift::reapply_shoots(objects, after);
     drift::report_version_changes(objects, before, &settled);
     drift::report_likely_drift(objects, before);
@@ -301,9 +305,15 @@ fn effective_requests<'a>(
                 && !manifest.object.meta.is_deleted()
                 && has_unresolved_versions(manifest.cursor())
             || resolves_again
-                && store.mode.is_server_side()
-                && manifest.object.kind == ObjectKind::NamespacedCloudProfile;
-        has_effect.then_some(ApplyRequest { id, manifest })
+                && manifest.object.kind == ObjectKind::NamespacedCloudProfile
+                && store.mode_of(manifest).is_server_side();
+        // An edit that its deployer withholds only gets here if a command asks for its effect.
+        let is_withheld = || {
+            !(change.is_changed && change.old.is_some())
+                && store.get(id).is_some()
+                && manifest.is_withheld(store.sources)
+        };
+        (has_effect && !is_withheld()).then_some(ApplyRequest { id, manifest })
     });
     requests.collect()
 }

@@ -13,6 +13,7 @@ use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::apply::admission::{admit_requests, is_rejection};
+use crate::check::apply::kept::KeptFields;
 use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
 use crate::check::apply::request::{merge_fields, merge_request};
 use crate::check::rules::change::{exported_metadata, repeated_merge_key};
@@ -47,6 +48,7 @@ pub struct ApplyResponse {
 pub struct Store<'a> {
     pub(super) sources: &'a Sources,
     pub(super) settings: &'a Settings,
+    /// The mode of the objects that are in no unit. See [`Self::mode_of`].
     pub(super) mode: ApplyMode,
     /// How an object that is not in the store is validated.
     pub(super) operation_if_absent: Operation,
@@ -97,13 +99,40 @@ impl<'a> Store<'a> {
         responses
     }
 
+    pub(super) fn mode_of(&self, manifest: &DecodedObject<'_>) -> ApplyMode {
+        manifest.apply_mode(self.sources)
+    }
+
+    /// Merges a manifest into the stored object as its deployer does. Also returns the conflicts.
+    pub(super) fn merge(&self, request: ApplyRequest<'a>) -> (MergedRequest<'a>, Vec<Finding>) {
+        let manifest = request.manifest;
+        let (mut merged, mut conflicts) =
+            merge_request(request, self.get(request.id), self.mode_of(manifest));
+        let kept = KeptFields::for_object(manifest, self.sources);
+        if let Some(stored) = &merged.previous
+            && !kept.is_empty()
+            && manifest.is_decoded()
+        {
+            let mut overlay = merged.object.overlay_copy();
+            kept.restore(&mut overlay, stored.cursor(), manifest.cursor());
+            merged.object.overlay = Some(Arc::new(overlay));
+            merged.content = merged.object.content();
+            let is_kept = |finding: &Finding| {
+                let field = finding.field.below(&manifest.object.prefix);
+                field.is_some_and(|field| kept.contains(field))
+            };
+            conflicts.retain(|conflict| !is_kept(conflict));
+            merged.findings.retain(|finding| !is_kept(finding));
+        }
+        (merged, conflicts)
+    }
+
     /// Returns the response to each manifest, and the object that it would store if admitted.
     pub(super) fn dry_run(
         &self,
         requests: &[ApplyRequest<'a>],
     ) -> Vec<(ApplyResponse, StoredObject<'a>)> {
-        let merge =
-            |request: &ApplyRequest<'a>| merge_request(*request, self.get(request.id), self.mode);
+        let merge = |request: &ApplyRequest<'a>| self.merge(*request);
         let (merged, conflicts): (Vec<_>, Vec<_>) = requests.iter().map(merge).unzip();
         let defaulted = self.with_defaults(&merged, self.operation_if_absent == Operation::Update);
         let needs_admission: Vec<bool> = (0..merged.len())
@@ -146,7 +175,8 @@ impl<'a> Store<'a> {
         for (request, findings) in requests.iter().zip(findings) {
             let (id, manifest) = (request.id, request.object.base);
             if !manifest.shape.is_empty() && request.previous.is_some() {
-                merged.push(merge_fields(ApplyRequest { id, manifest }, self.get(id), self.mode).0);
+                let (request, mode) = (ApplyRequest { id, manifest }, self.mode_of(manifest));
+                merged.push(merge_fields(request, self.get(id), mode).0);
                 unmerged.push(findings);
             }
         }
@@ -322,23 +352,24 @@ impl<'a> Store<'a> {
 
     /// Adds the effects of how a manifest is sent, as opposed to what it says.
     fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Finding>) {
+        let mode = self.mode_of(request.manifest);
         let exists = self.get(request.id).is_some();
-        if exists && self.mode == ApplyMode::Client {
+        if exists && mode == ApplyMode::Client {
             repeated_merge_key::merge_duplicates(request.manifest, findings);
         }
-        if self.mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
+        if mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
             let is_too_large = |finding: &Finding| finding.origin == Origin::Size;
             if !findings.iter().any(is_too_large) {
                 client_side_apply::reject_if_too_large(request.manifest, findings);
             }
         }
-        if self.mode != ApplyMode::Replace {
+        if mode != ApplyMode::Replace {
             let is_new = !exists && self.operation_if_absent == Operation::Create;
             exported_metadata::report(
                 request.manifest,
                 self.export(request.id),
                 is_new,
-                self.mode,
+                mode,
                 findings,
             );
         }

@@ -104,7 +104,7 @@ impl<'a> DecodingCheck<'_, 'a> {
             item,
             old: None,
             part,
-            apply_mode: sources.deployment().apply_mode,
+            apply_mode: item.apply_mode(sources),
             settings: self.settings,
         };
         for rule in rules::all()

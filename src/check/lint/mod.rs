@@ -304,7 +304,7 @@ fn lint_object<'a>(
         item,
         old,
         part,
-        apply_mode: run.sources.deployment().apply_mode,
+        apply_mode: item.apply_mode(run.sources),
         settings,
     };
     let rejected = run_object_rules(item, &view, run, &mut findings);

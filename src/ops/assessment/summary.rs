@@ -228,7 +228,7 @@ fn find_side_effect(note: &Finding) -> Option<SideEffect> {
     Some(match note.rule {
         rule if rule == implicit_update::RULE.name => SideEffect::ImplicitUpdate,
         rule if rule == rejected_on_reapply::RULE.name => SideEffect::RejectedOnReapply,
-        rule if rule != version_drift::RULE.name => return None,
+        rule if rule != version_drift::RULE.name || note.value.is_none() => return None,
         // Drift that is only likely has no stored version to point to.
         _ if note.related.is_empty() => SideEffect::LikelyDrift,
         _ => SideEffect::VersionDrift,

@@ -6,11 +6,10 @@ use super::base_findings::mark_existing;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::PLACEHOLDER;
-use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
-use crate::check::apply::is_rejection;
+use crate::check::apply::{DeploymentPath, is_rejection};
 use crate::check::lint::{LintOutcome, SkippedDocument};
 use crate::check::rules::change::removed_in_use;
 use crate::check::rules::yaml::unrendered_template;
@@ -191,17 +190,16 @@ impl LintComparison {
         drop_inherited_errors(&mut self.errors, &diff.refused);
         drop_inherited_errors(&mut self.existing, &existing);
         fold_shared_mistakes(&mut self.errors, &diff.refused);
-        // Flux applies nothing while the dry run of any object fails.
-        if sources.deployment().apply_mode == ApplyMode::Flux && !diff.objects.is_empty() {
-            self.blockers
-                .extend(existing.extract_if(.., |finding| is_rejection(finding)));
-            // Admission may accept an existing object that `lint` validates as a new one.
-            self.blockers
-                .extend(self.existing.extract_if(.., |finding| {
-                    is_rejection(finding)
-                        && matches!(finding.origin, Origin::Decode | Origin::Static)
-                }));
-        }
+        let changed: Vec<_> = diff.objects.iter().map(|object| object.item).collect();
+        let path = DeploymentPath::new(&changed, sources);
+        let blocks = |finding: &Finding| is_rejection(finding) && path.includes(finding);
+        self.blockers
+            .extend(existing.extract_if(.., |finding| blocks(finding)));
+        // Admission may accept an existing object that `lint` validates as a new one.
+        self.blockers
+            .extend(self.existing.extract_if(.., |finding| {
+                blocks(finding) && matches!(finding.origin, Origin::Decode | Origin::Static)
+            }));
         self.existing.append(&mut existing);
     }
 }

@@ -29,6 +29,7 @@ mod shadows;
 mod shoots;
 mod stored_coverage;
 mod stored_shoots;
+mod units;
 mod unreadable;
 mod unreadable_values;
 mod unseen_shoots;
@@ -54,8 +55,9 @@ pub(crate) use edited_value::FieldEdit;
 pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
-    DeletionOutcome, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedHibernation,
-    PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan, count_shoots,
+    DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,
+    PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,
+    count_shoots,
 };
 pub use question::{OpenQuestion, OpenReason};
 pub(crate) use repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
@@ -68,6 +70,7 @@ use recreated::RecreatedShoots;
 use shadows::RevisionFiles;
 use shoots::ReferencedProfiles;
 use stored_coverage::InputGaps;
+use units::{RevisionObjects, UnitEffects};
 use unreadable::UnreadableDocuments;
 use unreadable_values::find_unreadable_values;
 
@@ -203,7 +206,7 @@ struct PairedRevisions<'a> {
     create_only: &'a [DecodedObject<'a>],
     is_selected: &'a dyn Fn(FileId) -> bool,
     unreadable: UnreadableDocuments,
-    namespace_gaps: InputGaps,
+    pairing_gaps: InputGaps,
 }
 
 /// Pairs the objects of the revisions, and analyzes the pairs.
@@ -242,6 +245,19 @@ fn compare<T>(
     let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
     let create_only = new_side.recreate_shoots(&mut old_side, sources);
     let (hidden_before, hidden_after) = (&unreadable.old, &unreadable.new);
+    let written = RevisionObjects {
+        old: old_side,
+        new: new_side,
+        shared,
+        exports,
+    };
+    let effects = UnitEffects::new(&written, hidden_after, &is_selected, sources);
+    let RevisionObjects {
+        old: old_side,
+        new: new_side,
+        shared,
+        exports,
+    } = effects.apply(written);
     let is_fully_readable = hidden_before.is_empty() && hidden_after.is_empty();
     let (mut pairs, ambiguous) = pair_objects(
         &old_side,
@@ -251,11 +267,12 @@ fn compare<T>(
     );
     // An object is not added or removed if it may be in an unreadable document.
     pairs.retain(|pair| !pair.may_be_hidden(hidden_before, hidden_after));
-    let mut namespace_gaps = namespaces::exclude_unclear_moves(&mut pairs, &exports);
+    let mut pairing_gaps = namespaces::exclude_unclear_moves(&mut pairs, &exports);
     if extent == ComparisonExtent::Change {
         let unplaced = namespaces::find_unplaced_shoots(&pairs, &new_side, &shared, sources);
-        namespace_gaps.notes.extend(unplaced);
+        pairing_gaps.notes.extend(unplaced);
     }
+    pairing_gaps.notes.extend_from_slice(&effects.notes);
     let paired = PairedRevisions {
         sources,
         old: RevisionFiles {
@@ -272,7 +289,7 @@ fn compare<T>(
         create_only: &create_only,
         is_selected: &is_selected,
         unreadable,
-        namespace_gaps,
+        pairing_gaps,
     };
     analyze_pairs(paired, settings, extent, dry_run, consume)
 }
@@ -312,7 +329,7 @@ fn analyze_pairs<T>(
     let mut open = open_questions::find_unpaired_objects(paired.ambiguous, is_selected);
     let has_objects = pairs.iter().any(|pair| pair.is_selected)
         || !open.is_empty()
-        || !paired.namespace_gaps.is_empty();
+        || !paired.pairing_gaps.is_empty();
 
     let snapshots =
         [old, new].map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
@@ -377,7 +394,7 @@ fn analyze_pairs<T>(
     added_profiles::list_extensions(&objects, &mut details, &compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
 
-    gaps.append(paired.namespace_gaps);
+    gaps.append(paired.pairing_gaps);
     gaps.append(stored_coverage::find_missing_shoots(
         pairs, &exports, shared, sources,
     ));

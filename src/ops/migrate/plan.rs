@@ -180,7 +180,7 @@ impl MigrationRun<'_> {
     fn verify(&self, verification: &VerificationRequest<'_>) -> Option<MigrationVerification> {
         verify_migration(
             verification,
-            self.documents.sources.deployment().apply_mode,
+            self.documents.sources.profile_apply_mode(),
             self.settings,
         )
     }

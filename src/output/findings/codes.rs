@@ -54,6 +54,11 @@ const CODES: &[CodeDescription] = &[
         "Check that the effect and its timing are intended.",
     ),
     row(
+        "check/not-applied",
+        "The deployer does not apply an edit, or does not delete a removed object.",
+        "Resume the deployer's object, or change its settings for updates and pruning.",
+    ),
+    row(
         "check/policy-changed",
         "The change modifies the check itself.",
         "Review the edit to the settings, baseline, suppressions or exports, because it applies to this change too.",
@@ -77,6 +82,11 @@ const CODES: &[CodeDescription] = &[
         "check/unchanged-placeholder",
         "A changed object has placeholders that the change does not depend on.",
         "To check them too, give them values in the `variables` of a landscape in .cpcap.yaml.",
+    ),
+    row(
+        "check/unit-changed",
+        "A change to the deployer's objects can delete or update objects whose manifests stay.",
+        "Turn off pruning and deletion before a rename or move. Before resuming, compare the manifests with the live objects.",
     ),
     row(
         "check/unknown",

@@ -206,7 +206,7 @@ fn format_help(
 ) -> String {
     let Some(target) = deployer.targets.first() else {
         return "copy the chart or base into the repository (`helm pull --untar`) and deploy that copy, \
-                or commit the rendered manifests"
+                or render it yourself and use `cpcap check --rendered`"
             .to_owned();
     };
     let path = search.config_path(tree, target);
@@ -230,13 +230,13 @@ fn format_help(
         ),
         _ if inventory.chart_directories.contains(target) && deployer.overrides.is_null() => {
             format!(
-                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape"
+                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape, or use `cpcap check --rendered`"
             )
         }
         _ if inventory.chart_directories.contains(target) => format!(
-            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape"
+            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape, or use `cpcap check --rendered`"
         ),
-        _ => "move its overrides to a kustomization, and make that a source of a landscape"
+        _ => "move its overrides to a kustomization, and make that a source of a landscape, or use `cpcap check --rendered`"
             .to_owned(),
     }
 }

@@ -102,7 +102,8 @@ impl ManifestLoader<'_> {
         {
             if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
                 let problem = "is a template for Gardener objects that cpcap cannot render";
-                let help = "commit the rendered manifests so that they are checked";
+                let help =
+                    "render both revisions with your own tool, and use `cpcap check --rendered`";
                 self.add_gap(path, problem, help, self.has_changed_code(path));
             }
         }

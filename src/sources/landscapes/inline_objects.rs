@@ -121,7 +121,8 @@ impl ManifestLoader<'_> {
         };
         if changes_objects || change.new.significant().flat_map(kinds_in).any(is_user) {
             let problem = "has an inline Gardener object that cpcap cannot evaluate";
-            let help = "move the object to a manifest so that it is checked";
+            let help =
+                "move the object to a manifest, or render it and use `cpcap check --rendered`";
             self.add_gap(path, problem, help, changes_objects);
         }
         if let Some(first) = change.hunks.first().filter(|_| !changes_objects) {

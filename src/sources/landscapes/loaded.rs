@@ -6,7 +6,6 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::deployment::ApplyMode;
 use crate::base::source::units::ApplyUnit;
 use crate::sources::landscapes::deployers::UnitGap;
 use crate::sources::landscapes::overlaps::ReleaseOutput;
@@ -20,16 +19,6 @@ pub(super) struct LoadedSources {
     pub deployer_paths: BTreeSet<String>,
     pub releases: Vec<ReleaseOutput>,
     pub units: Vec<Rc<LoadedUnit>>,
-    /// The mode of the deployer that was followed.
-    pub deployer_mode: Option<ApplyMode>,
-    /// What each set of objects that is applied together consists of.
-    pub batches: BTreeSet<BatchKinds>,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct BatchKinds {
-    pub has_profiles: bool,
-    pub has_shoots: bool,
 }
 
 /// A deployment unit after its render.
@@ -50,8 +39,6 @@ impl LoadedSources {
             .extend(other.deployer_paths.iter().cloned());
         self.releases.extend_from_slice(&other.releases);
         self.units.extend_from_slice(&other.units);
-        self.deployer_mode = self.deployer_mode.or(other.deployer_mode);
-        self.batches.extend(&other.batches);
     }
 
     /// Records which release rendered `manifests`, if any.
@@ -60,20 +47,5 @@ impl LoadedSources {
             id,
             manifests: manifests.to_vec(),
         }));
-    }
-
-    /// A dry run rejects a batch as a whole. Separate ones retry until their order fits.
-    pub(crate) fn apply_mode(&self) -> Option<ApplyMode> {
-        let has = |has_profiles, has_shoots| {
-            self.batches.contains(&BatchKinds {
-                has_profiles,
-                has_shoots,
-            })
-        };
-        let is_split = has(true, false) && has(false, true) && !has(true, true);
-        self.deployer_mode.map(|mode| match mode {
-            ApplyMode::Flux if is_split => ApplyMode::ServerForce,
-            mode => mode,
-        })
     }
 }

@@ -4,7 +4,6 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
-use crate::base::deployment::ApplyMode;
 use crate::sources::landscapes::deployers::find_configured;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::loaded::LoadedSources;
@@ -165,13 +164,6 @@ impl ManifestLoader<'_> {
         name: Option<String>,
         sides: [LoadedSources; 2],
     ) -> LandscapeManifests {
-        // Objects that only seem new are already there when Flux makes its dry run.
-        let apply_mode = sides[0]
-            .apply_mode()
-            .map(|mode| match self.cache.is_repair {
-                true => ApplyMode::ServerForce,
-                false => mode,
-            });
         let units = self.compare_units(&sides[1].units, &sides[0].units);
         let repeated = self.find_repeated(&sides[1].releases, &sides[0].releases);
         let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
@@ -190,7 +182,7 @@ impl ManifestLoader<'_> {
             old,
             new,
             gaps: Vec::new(),
-            apply_mode,
+            apply_mode: None,
             units: Arc::new(units),
             repeated,
             is_removed: false,

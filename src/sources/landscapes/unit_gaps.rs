@@ -6,7 +6,8 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, UnitId};
+use crate::base::deployment::ApplyMode;
+use crate::base::source::units::{ApplyUnit, LandscapeUnits, RevisionUnits, UnitId};
 use crate::sources::landscapes::content::{
     contains_gardener_objects, is_documentation, parse_documents,
 };
@@ -38,9 +39,16 @@ impl ManifestLoader<'_> {
         for unit in old.iter().filter(|unit| !unit.children.is_empty()) {
             self.report_parent(unit, new_units.get(&unit.apply.id).copied(), new);
         }
+        let mut current = list_apply_units(new);
+        // Objects that only seem new are already there when the dry run is made.
+        for unit in &mut current {
+            if self.cache.is_repair && unit.mode == ApplyMode::Flux {
+                unit.mode = ApplyMode::ServerForce;
+            }
+        }
         LandscapeUnits {
-            old: list_apply_units(old),
-            new: list_apply_units(new),
+            old: self.base.map(|_| RevisionUnits::new(list_apply_units(old))),
+            new: RevisionUnits::new(current),
         }
     }
 

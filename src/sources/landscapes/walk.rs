@@ -6,8 +6,9 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::deployment::ApplyMode;
 use crate::base::source::Place;
-use crate::base::source::units::{ApplyUnit, UnitMember, UpdatePolicy};
+use crate::base::source::units::{ApplyUnit, UnitMember};
 use crate::sources::landscapes::content::{contains_gardener_objects, parse_documents, string_at};
 use crate::sources::landscapes::deployers::{
     Definition, Deployer, DeployerKind, DeploymentUnit, ObjectReference, ObjectStore, PartContent,
@@ -15,8 +16,9 @@ use crate::sources::landscapes::deployers::{
 };
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::inventory::SourceInventory;
-use crate::sources::landscapes::loaded::{BatchKinds, LoadedSources, LoadedUnit};
+use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::outline::DocumentOutline;
 use crate::sources::landscapes::render::RenderJob;
 use crate::sources::landscapes::unit_loading::{UnitOutput, list_secret_gaps};
 use crate::sources::landscapes::variables::Variables;
@@ -108,7 +110,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             landscape: None,
             result: WalkResult::default(),
         };
-        entries.iter().for_each(|entry| walk.enter(entry));
+        let mode = deployer.apply_mode().unwrap_or_default();
+        entries.iter().for_each(|entry| walk.enter(entry, mode));
         while !walk.pending.is_empty() {
             for pending in walk.take_ready() {
                 walk.deploy(&pending);
@@ -119,9 +122,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 break;
             }
         }
-        for loaded in walk.result.0.values_mut() {
+        for loaded in walk.result.0.values() {
             let paths = &loaded.deployer_paths;
-            loaded.deployer_mode = deployer.apply_mode().filter(|_| !paths.is_empty());
             walk.loader.cache.flux_paths.extend(paths.iter().cloned());
         }
         walk.result
@@ -238,7 +240,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         self.loader.cache.missing_value_objects.extend(missing);
     }
 
-    fn enter(&mut self, entry: &str) {
+    fn enter(&mut self, entry: &str, mode: ApplyMode) {
         let (tree, inventory) = (self.revision.tree, self.inventory);
         let mut variables = Variables::default();
         variables.extend(self.configured.unwrap_or_default());
@@ -281,13 +283,21 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             }
         }
         let loaded = self.loaded();
-        let (count, units, batches) = (
-            loaded.manifests.len(),
-            loaded.units.len(),
-            loaded.batches.clone(),
-        );
+        let (count, units) = (loaded.manifests.len(), loaded.units.len());
         let start = self.pending.len();
-        self.collect(manifests, &inputs);
+        let manifests = self.collect(manifests, &inputs).manifests;
+        let mut apply = ApplyUnit::for_directory(entry, mode);
+        for manifest in &manifests {
+            let documents = self.loader.outline(*manifest);
+            let keys = documents.iter().filter_map(DocumentOutline::gardener_key);
+            apply.members.extend(keys.map(UnitMember::new));
+        }
+        self.loaded().units.push(Rc::new(LoadedUnit {
+            apply,
+            gaps: Vec::new(),
+            manifests: Vec::new(),
+            children: Vec::new(),
+        }));
         // The Kustomization of `flux bootstrap` applies the directory itself, with its own patches.
         let is_bootstrap = |pending: &PendingObject| pending.definition.targets[0] == entry;
         if self.pending[start..].iter().any(is_bootstrap) {
@@ -300,7 +310,6 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             let loaded = self.loaded();
             loaded.manifests.truncate(count);
             loaded.units.truncate(units);
-            loaded.batches = batches;
         }
     }
 
@@ -353,14 +362,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             }
             for document in self.loader.outline(*manifest).iter() {
                 if let Some(key) = document.gardener_key() {
-                    let mut member = UnitMember {
-                        key,
-                        mode: None,
-                        wave: 0,
-                        updates: UpdatePolicy::default(),
-                        is_pruned: true,
-                        kept_fields: Vec::new(),
-                    };
+                    let mut member = UnitMember::new(key);
                     unit.policy.describe_member(&document.object, &mut member);
                     unit.apply.members.push(member);
                 }
@@ -380,7 +382,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     /// Records the manifests that are applied from `inputs`, and the objects to follow in them.
     fn collect(&mut self, manifests: Vec<InputFile>, inputs: &[&str]) -> Batch {
-        let (mut kinds, mut children) = (BatchKinds::default(), Vec::new());
+        let mut children = Vec::new();
         let inputs: HashSet<&str> = inputs.iter().copied().collect();
         for manifest in &manifests {
             let (mut has_objects, mut has_release) = (false, false);
@@ -389,9 +391,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                     file: manifest.file,
                     span: document.name_span,
                 };
-                if let Some(key) = document.gardener_key() {
-                    kinds.has_shoots |= key.is_shoot();
-                    kinds.has_profiles |= !key.is_shoot();
+                if document.gardener_key().is_some() {
                     has_objects = true;
                 } else if let Some(is_release) = self.follow(&document.object, place, &inputs) {
                     has_release |= is_release;
@@ -405,7 +405,6 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 probe.releases.push(*manifest);
             }
         }
-        self.loaded().batches.insert(kinds);
         Batch {
             manifests,
             children,

@@ -255,7 +255,7 @@ impl<'a> Workspace<'a> {
         if !landscapes.iter().any(has_objects) {
             let message = "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository, so nothing was validated";
             let help = format!(
-                "commit rendered manifests, or list their sources under `landscapes` in {NAME}"
+                "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered`"
             );
             self.loader
                 .add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);

@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::source::units::ApplyUnit;
 use crate::check::rules::FindingBuilder;
 
 rule!(
@@ -63,4 +64,46 @@ pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Find
          second pull request",
     );
     RULE.reporter_of(item, out).report(report);
+}
+
+/// Reports an object that needs a part of the change which waits for it, for the given `reason`.
+/// Without a `rejection`, that part is its profile.
+pub(crate) fn report_deadlock(
+    item: &DecodedObject<'_>,
+    rejection: Option<&Finding>,
+    reason: &str,
+    help: &str,
+    out: &mut Vec<Finding>,
+) {
+    let prefix = format!("this object needs the rest of the change, but {reason}. Until then");
+    let report = match rejection {
+        Some(rejection) => {
+            let message = format!("{prefix}, {}", rejection.message);
+            FindingBuilder::for_finding(item, rejection, message)
+        }
+        None => {
+            let message = format!("{prefix}, the profile that it refers to does not exist");
+            FindingBuilder::new(item.name_at().span, "", message)
+        }
+    };
+    RULE.reporter_of(item, out)
+        .report(as_rejection(report).help(help));
+}
+
+/// Reports an object whose unit never starts, because it is or waits for `unit`.
+pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Finding>) {
+    let message = format!(
+        "this object is never applied, because the dependencies of {} form a cycle",
+        unit.id
+    );
+    let mut report = FindingBuilder::new(item.name_at().span, "", message);
+    if let Some(definition) = unit.definition {
+        report = report.also_in(definition, format!("the {}", unit.id.kind));
+    }
+    let report = as_rejection(report).help("remove one of the dependencies");
+    RULE.reporter_of(item, out).report(report);
+}
+
+fn as_rejection(report: FindingBuilder) -> FindingBuilder {
+    report.severity(Severity::Error).origin(Origin::Admission)
 }

@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::check::rules::FindingBuilder;
 
@@ -12,13 +11,14 @@ rule!(
     "A profile update and a Shoot update depend on each other, so neither can be applied first."
 );
 
-pub(crate) fn report(profile: &DecodedObject<'_>, mode: ApplyMode, out: &mut Vec<Finding>) {
+/// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
+pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
     let message = format!(
         "this change cannot be applied in any order, because the updates to {} and to the \
          objects that use it depend on each other",
         messages::describe_object(profile)
     );
-    let help = if mode == ApplyMode::Flux {
+    let help = if shares_dry_run {
         "split the change into three pull requests: (1) add the new entries to the profile; (2) \
          update the objects that use it; (3) remove the old entries"
     } else {

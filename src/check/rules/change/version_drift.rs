@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
+use crate::base::source::units::UnitId;
 use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::VersionField;
 
@@ -56,5 +57,27 @@ pub(crate) fn report_likely(
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(target)
         .help("update the manifest, or check against the live objects with `--stored FILE`");
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports a version that both automatic updates and a self-healing `unit` write. It has not drifted
+/// yet, so the finding has no value.
+pub(crate) fn report_self_healing(
+    shoot: &DecodedObject<'_>,
+    field: &VersionField<'_>,
+    unit: &UnitId,
+    out: &mut Vec<Finding>,
+) {
+    let effect = match field.image {
+        Some(_) => "rolls the nodes back",
+        None => "is rejected as a downgrade",
+    };
+    let message = format!(
+        "after an automatic update of {field}, {unit} applies {} again, which {effect}",
+        quoted(*field.version)
+    );
+    let report = FindingBuilder::new(field.version.span, field.path(), message).help(
+        "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the stored version",
+    );
     RULE.reporter_of(shoot, out).report(report);
 }

@@ -6,7 +6,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::API_VERSION;
 use crate::base::source::Sources;
-use crate::base::source::units::UpdatePolicy;
 use crate::gardener::apply::find_applier;
 
 /// kubectl would take an object with `items` for a List, and send whatever is in it.
@@ -102,19 +101,13 @@ fn select_mode(
     exists: bool,
     sources: &Sources,
 ) -> Result<ApplyMode, SkipReason> {
-    let key = manifest.object.owned_key();
-    let found = sources.units.new.iter().find_map(|unit| {
-        let member = unit.members.iter().find(|member| member.key == key)?;
-        Some((unit, member))
-    });
-    let Some((unit, member)) = found else {
-        return Ok(sources.deployment().apply_mode);
-    };
-    match member.updates {
-        _ if unit.is_suspended => Err(SkipReason::NotApplied),
-        UpdatePolicy::Never => Err(SkipReason::NotApplied),
-        UpdatePolicy::CreateOnly if exists => Err(SkipReason::NotApplied),
-        _ if exists && !member.kept_fields.is_empty() => Err(SkipReason::KeptFields),
-        _ => Ok(member.mode.unwrap_or(unit.mode)),
+    match manifest.membership(sources) {
+        Some(found) if !found.is_created() || exists && !found.is_updated() => {
+            Err(SkipReason::NotApplied)
+        }
+        Some(found) if exists && !found.member.kept_fields.is_empty() => {
+            Err(SkipReason::KeptFields)
+        }
+        _ => Ok(manifest.apply_mode(sources)),
     }
 }

@@ -13,6 +13,7 @@ use crate::base::model::object::ObjectKind;
 use crate::gardener::nodes::{CauseKind, NodeCause, PoolChange};
 use crate::ops::diff::harmless_edits::has_known_effect;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::units::find_endangered_shoots;
 use crate::ops::diff::{ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootPlan};
 
 /// The profile fields whose only effect is on the nodes of Shoots.
@@ -37,6 +38,7 @@ impl<'a> NodePlan<'a> {
         let shoots = shoots::plan_shoots(pairs, revisions, exports, &rejected);
         Self {
             renamed_shoots: renames::find_renamed_shoots(&shoots, revisions.sources),
+            endangered_shoots: find_endangered_shoots(revisions, exports),
             shoots,
         }
     }

@@ -13,8 +13,9 @@ use crate::analysis::uses::required_fields::changed_unreadable_field;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
-use crate::base::source::FileId;
+use crate::base::source::{FileId, Sources};
 use crate::base::threads;
+use crate::check::apply::KeptFields;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
 use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::nodes::{
@@ -204,7 +205,8 @@ fn find_reached_shoots<'a>(
     let resolves_again = |shoot: &DecodedObject<'_>| {
         is_reapplied
             && has_unresolved_versions(shoot.cursor())
-            && (ShootVersions::read(shoot.cursor()).fields.iter()).any(VersionField::is_partial)
+            && !shoot.is_withheld(revisions.sources)
+            && sends_partial_version(shoot, revisions.sources)
     };
     let unchanged = pairs.iter().filter(|pair| pair.state == ChangeState::Same);
     let unchanged = unchanged.filter_map(|pair| pair.old.zip(pair.new));
@@ -214,6 +216,18 @@ fn find_reached_shoots<'a>(
         .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
         .map(|(old, new)| build_candidate(new, [Some(old), Some(new)], scope, revisions))
         .collect()
+}
+
+fn sends_partial_version(shoot: &DecodedObject<'_>, sources: &Sources) -> bool {
+    let (versions, kept) = (
+        ShootVersions::read(shoot.cursor()),
+        KeptFields::for_object(shoot, sources),
+    );
+    let is_sent = |field: &VersionField<'_>| !kept.contains(field.path().steps());
+    versions
+        .fields
+        .iter()
+        .any(|field| field.is_partial() && is_sent(field))
 }
 
 fn node_settings<'a>(

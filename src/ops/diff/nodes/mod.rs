@@ -7,6 +7,7 @@ mod totals;
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::source::Place;
+use crate::base::source::units::UnitId;
 use crate::gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
 
 pub(crate) use risks::{NodeRisk, PlannedRemoval};
@@ -19,6 +20,17 @@ pub(crate) struct NodePlan<'a> {
     pub shoots: Vec<ShootPlan<'a>>,
     /// The positions of each deleted Shoot and of the new one that takes its place.
     pub renamed_shoots: Vec<[usize; 2]>,
+    pub endangered_shoots: Vec<EndangeredShoot<'a>>,
+}
+
+/// A Shoot that still has a manifest, but that its former unit can delete.
+#[derive(Debug)]
+pub(crate) struct EndangeredShoot<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// The deployer's object.
+    pub place: Place,
+    pub former_unit: &'a UnitId,
+    pub new_unit: Option<&'a UnitId>,
 }
 
 #[derive(Debug)]

@@ -1,6 +1,6 @@
 //! The effects on nodes and Shoots that the policy decides on.
 
-use super::{ImageRollback, PlannedHibernation, PlannedPool, ShootPlan};
+use super::{EndangeredShoot, ImageRollback, PlannedHibernation, PlannedPool, ShootPlan};
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
@@ -13,6 +13,8 @@ pub(crate) enum NodeRisk<'a> {
         deleted: &'a ShootPlan<'a>,
         created: &'a ShootPlan<'a>,
     },
+    /// The Shoots that pass from one unit to the same other one, or to none.
+    Handover(Vec<&'a EndangeredShoot<'a>>),
     RenamedPool {
         deleted: PlannedPool<'a>,
         created: PlannedPool<'a>,
@@ -47,7 +49,7 @@ impl<'a> PlannedRemoval<'a> {
 impl<'a> NodeRisk<'a> {
     pub(crate) fn kind(&self) -> RiskKind {
         match self {
-            Self::RenamedShoot { .. } => RiskKind::ShootRenamed,
+            Self::RenamedShoot { .. } | Self::Handover(_) => RiskKind::ShootRenamed,
             Self::RenamedPool { .. } => RiskKind::PoolRenamed,
             Self::ShrinkingZone(_) => RiskKind::ZoneShrinks,
             Self::ProfileRollout(_) => RiskKind::ProfileRollout,
@@ -63,6 +65,10 @@ impl<'a> NodeRisk<'a> {
     pub(crate) fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
         match self {
             Self::RenamedShoot { deleted, .. } => vec![deleted.affected()],
+            Self::Handover(shoots) => shoots
+                .iter()
+                .map(|shoot| AffectedPool::whole(shoot.item))
+                .collect(),
             Self::RenamedPool { deleted: pool, .. } | Self::ShrinkingZone(pool) => {
                 vec![pool.affected_pool()]
             }
@@ -95,6 +101,7 @@ impl<'a> NodeRisk<'a> {
             Self::RenamedShoot { .. } | Self::RenamedPool { .. } | Self::ShrinkingZone(_) => {
                 vec![self]
             }
+            Self::Handover(shoots) => split(keys, shoots, Self::Handover),
             Self::ProfileRollout(pools) => split(keys, pools, Self::ProfileRollout),
             Self::Replacement(pools) => split(keys, pools, Self::Replacement),
             Self::ImageRollback(rollback, pools) => {

@@ -90,6 +90,10 @@ impl<'a> NodePlan<'a> {
                     created: &self.shoots[created],
                 });
         let mut risks: Vec<_> = renames.collect();
+        let endangered = self.endangered_shoots.iter();
+        let endangered = endangered.map(|shoot| ((shoot.former_unit, shoot.new_unit), shoot));
+        let handovers = group_by_key(endangered).into_iter();
+        risks.extend(handovers.map(|(_, shoots)| NodeRisk::Handover(shoots)));
         risks.extend(self.find_rollbacks());
         risks.extend(self.find_rejected_deletions());
         let hibernations = self.group_hibernations().into_iter();

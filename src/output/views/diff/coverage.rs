@@ -76,6 +76,8 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UnrenderedEdit
         | CoverageGap::ChangedPolicy => "file",
         CoverageGap::AmbiguousObject
+        | CoverageGap::NotApplied
+        | CoverageGap::ChangedUnit
         | CoverageGap::MissingProfile
         | CoverageGap::UndeterminedValue
         | CoverageGap::Placeholder
@@ -95,6 +97,8 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UnreadDocument => format!("part of {subject} could not be read"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
+        CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
+        CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),
         CoverageGap::UndeterminedValue => {
             format!("the result for {subject} depends on values that cannot be determined")

@@ -59,7 +59,7 @@ pub(crate) trait Deployer: Sync {
         false
     }
 
-    /// The mode for objects that are in no unit. `None` if the deployer is not rendered, and so does
+    /// The mode for the objects that an entry has. `None` if the deployer is not rendered, and so does
     /// not implement the remaining methods.
     fn apply_mode(&self) -> Option<ApplyMode> {
         None

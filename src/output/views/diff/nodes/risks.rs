@@ -7,7 +7,9 @@ use crate::analysis::messages::join_with_and;
 use crate::base::source::Place;
 use crate::gardener::nodes::{DeletionObstacle, NodeRange};
 use crate::ops::assessment::{AssessedNodeRisk, Category};
-use crate::ops::diff::{NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan};
+use crate::ops::diff::{
+    EndangeredShoot, NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan,
+};
 use crate::output::views::diff::context::ReportContext;
 use crate::output::views::diff::messages::object_name;
 use crate::output::views::diff::risks::describe_acceptance;
@@ -126,6 +128,21 @@ fn describe_effect<'a>(
             described.entry.add_detail("help", Some(help));
             described
         }
+        NodeRisk::Handover(shoots) => {
+            let mut described = locate(
+                shoots[0].item,
+                shoots[0].place,
+                "",
+                describe_handover(shoots),
+            );
+            let entry = &mut described.entry;
+            entry.object.clear();
+            if shoots.len() > 1 {
+                entry.add_affected(&assessed.pools, context.sources, context.expand);
+            }
+            entry.add_detail("help", Some(HANDOVER_HELP.to_owned()));
+            described
+        }
         NodeRisk::RenamedShoot { deleted, created } => {
             let name = created.item.object.qualified();
             let text =
@@ -148,6 +165,21 @@ fn describe_effect<'a>(
             let cause = change.size_causes().next();
             let place = cause.map_or(change.place, |cause| cause.place);
             locate(shoot.item, place, &change.name, text)
+        }
+    }
+}
+
+const HANDOVER_HELP: &str = "in an earlier change, remove the annotation \
+    `confirmation.gardener.cloud/deletion`, or turn off pruning and deletion in the deployer";
+
+fn describe_handover(shoots: &[&EndangeredShoot<'_>]) -> String {
+    let names = shoots.iter().map(|shoot| shoot.item.object.qualified());
+    let names = name_shoots(&names.collect::<Vec<_>>());
+    let former = shoots[0].former_unit;
+    match shoots[0].new_unit {
+        Some(unit) => format!("{former} deletes {names}, unless {unit} takes over first"),
+        None => {
+            format!("{former} deletes {names}, although the manifest is still in the repository")
         }
     }
 }

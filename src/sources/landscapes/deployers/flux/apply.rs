@@ -34,6 +34,7 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
             .map(identify)
             .collect(),
         is_suspended,
+        prunes: true,
         deletes_on_removal: !is_suspended,
         heals_drift: true,
         members: Vec::new(),
@@ -42,10 +43,11 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
 
 pub(super) fn describe_kustomization(object: &Value) -> ApplyUnit {
     let mut unit = describe("Kustomization", object, ApplyMode::Flux);
+    unit.prunes = object["spec"]["prune"] != false;
     unit.deletes_on_removal &= match string_at(object, "/spec/deletionPolicy") {
         "Orphan" => false,
         "Delete" | "WaitForTermination" => true,
-        _ => object["spec"]["prune"] != false,
+        _ => unit.prunes,
     };
     unit
 }
@@ -73,9 +75,8 @@ impl UnitPolicy for KustomizationPolicy {
         } else if has("ssa", "IfNotPresent") {
             member.updates = UpdatePolicy::CreateOnly;
         }
-        member.is_pruned = self.0["prune"] != false
-            && !has("prune", "disabled")
-            && member.updates != UpdatePolicy::Never;
+        member.is_pruned = !has("prune", "disabled") && member.updates != UpdatePolicy::Never;
+        member.outlives_unit = !member.is_pruned;
         for rule in list_at(&self.0, "/ignore") {
             if selects(&rule["target"], object) == Some(true) {
                 let paths = strings_in(&rule["paths"]).into_iter();
@@ -114,6 +115,7 @@ impl UnitPolicy for ReleasePolicy {
     fn describe_member(&self, object: &Value, member: &mut UnitMember) {
         let policy = &object["metadata"]["annotations"]["helm.sh/resource-policy"];
         member.is_pruned = !string_at(policy, "").trim().eq_ignore_ascii_case("keep");
+        member.outlives_unit = !member.is_pruned;
         // Helm applies the kinds that it does not know in alphabetical order.
         member.wave = match ObjectKind::from_name(member.key.kind) {
             Some(ObjectKind::CloudProfile) => 0,

@@ -1,0 +1,335 @@
+//! Reduces two revisions to what their deployers send and delete, before anything is compared.
+//!
+//! An object that is neither updated nor deleted loses its manifests, and becomes part of the
+//! context: as it is stored or, without an export, as the old manifest describes it.
+
+mod handovers;
+mod self_healing;
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use super::unreadable::HiddenObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::messages::{join_truncated, quoted};
+use crate::base::coverage::NOT_APPLIED;
+use crate::base::deployment::OwnedObjectKey;
+use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::model::path::FieldPath;
+use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership};
+use crate::base::source::{FileId, Sources, Span};
+use crate::base::yaml::YamlDocument;
+use crate::check::apply::KeptFields;
+use crate::gardener::apply::FieldOverlay;
+
+pub(super) use handovers::find_endangered_shoots;
+
+const MAX_LISTED: usize = 3;
+
+/// The objects of a comparison.
+pub(super) struct RevisionObjects<'a> {
+    pub old: Landscape<'a>,
+    pub new: Landscape<'a>,
+    /// The objects that both revisions have, including those that are only stored.
+    pub shared: Landscape<'a>,
+    /// The stored objects that have a manifest.
+    pub exports: Vec<DecodedObject<'a>>,
+}
+
+/// What the input has of one object.
+#[derive(Clone, Copy, Default)]
+struct ObjectForms<'l, 'a> {
+    old: Option<&'l DecodedObject<'a>>,
+    new: Option<&'l DecodedObject<'a>>,
+    export: Option<&'l DecodedObject<'a>>,
+}
+
+impl ObjectForms<'_, '_> {
+    fn is_edited(self) -> bool {
+        let both = self.old.zip(self.new);
+        both.is_none_or(|(old, new)| !old.is_equivalent(new))
+    }
+}
+
+/// The objects by name. One with several definitions is left out, because its unit is not certain.
+struct ObjectIndex<'l, 'a>(HashMap<OwnedObjectKey, ObjectForms<'l, 'a>>);
+
+impl<'l, 'a> ObjectIndex<'l, 'a> {
+    fn new(
+        [old, new, shared]: [&'l Landscape<'a>; 3],
+        exports: &'l [DecodedObject<'a>],
+        sources: &Sources,
+    ) -> Self {
+        let mut index: HashMap<_, ObjectForms<'l, 'a>> = HashMap::new();
+        let mut ambiguous = Vec::new();
+        for (is_old, landscape) in [(true, old), (false, new)] {
+            let items = landscape.items.iter().chain(&shared.items);
+            for item in items.filter(|item| !item.is_stored_state(sources)) {
+                let forms = index.entry(item.object.owned_key()).or_default();
+                let form = if is_old {
+                    &mut forms.old
+                } else {
+                    &mut forms.new
+                };
+                if form
+                    .replace(item)
+                    .is_some_and(|other| !other.is_equivalent(item))
+                {
+                    ambiguous.push(item.object.owned_key());
+                }
+            }
+        }
+        for export in exports {
+            if let Some(forms) = index.get_mut(&export.object.owned_key()) {
+                forms.export = Some(export);
+            }
+        }
+        for key in &ambiguous {
+            index.remove(key);
+        }
+        Self(index)
+    }
+
+    fn get(&self, key: &OwnedObjectKey) -> Option<ObjectForms<'l, 'a>> {
+        self.0.get(key).copied()
+    }
+}
+
+/// How the units depart from applying every manifest and deleting every removed object.
+#[derive(Default)]
+pub(super) struct UnitEffects<'a> {
+    /// The objects that stay as they are, each with whether it is in an export.
+    untouched: HashMap<OwnedObjectKey, bool>,
+    /// The new manifests without their edits to kept fields.
+    reduced: HashMap<OwnedObjectKey, YamlDocument<'a>>,
+    pub notes: Vec<Finding>,
+}
+
+impl<'a> UnitEffects<'a> {
+    /// `hidden` are the objects that unreadable documents of the new revision may have.
+    pub(super) fn new(
+        objects: &RevisionObjects<'a>,
+        hidden: &HiddenObjects,
+        is_selected: &dyn Fn(FileId) -> bool,
+        sources: &Sources,
+    ) -> Self {
+        let (units, mut effects) = (&*sources.units, Self::default());
+        if units.is_empty() {
+            return effects;
+        }
+        let landscapes = [&objects.old, &objects.new, &objects.shared];
+        let index = ObjectIndex::new(landscapes, &objects.exports, sources);
+        let stored = objects.exports.iter().chain(&objects.shared.items);
+        let stored = stored.filter(|item| item.is_stored_state(sources));
+        let exported_scopes: HashSet<_> = stored.map(find_scope).collect();
+        let old_members = units.old.iter().flat_map(|old| old.memberships());
+        let mut seen = HashSet::new();
+        for key in units
+            .new
+            .memberships()
+            .chain(old_members)
+            .map(|found| &found.member.key)
+        {
+            let Some(forms) = index.get(key).filter(|_| seen.insert(key)) else {
+                continue;
+            };
+            if let Some((new, found)) = forms.new.zip(units.new.find(key)) {
+                effects.add_manifest(new, forms, found, units);
+            } else if let Some(old) = forms.old.filter(|_| forms.new.is_none()) {
+                let (kind, namespace, name) = old.key();
+                let is_gone = match forms.export {
+                    Some(export) => export.object.meta.is_deleted(),
+                    None => exported_scopes.contains(&find_scope(old)),
+                };
+                if !is_gone && !hidden.may_contain(kind, namespace, name) {
+                    effects.add_removal(old, forms, units);
+                }
+            }
+        }
+        effects
+            .notes
+            .extend(handovers::report_changes(&index, units));
+        effects
+            .notes
+            .extend(self_healing::report_pinned_versions(&index, units));
+        effects
+            .notes
+            .retain(|note| is_selected(note.place.file) || note.rule != NOT_APPLIED);
+        effects
+    }
+
+    fn add_manifest(
+        &mut self,
+        new: &DecodedObject<'a>,
+        forms: ObjectForms<'_, 'a>,
+        found: Membership<'_>,
+        units: &LandscapeUnits,
+    ) {
+        let exists = forms.old.is_some() || forms.export.is_some();
+        let (unit, key) = (found.unit, &found.member.key);
+        if found.is_updated() || !exists && found.is_created() {
+            if forms.is_edited() {
+                self.add_edit(new, forms, found, units);
+            }
+            return;
+        }
+        // An editing command is asked what its edit does once it is applied.
+        if units.old.is_none() && forms.is_edited() {
+            return;
+        }
+        self.untouched.insert(key.clone(), forms.export.is_some());
+        if forms.is_edited() {
+            let reason = match (unit.is_suspended, exists) {
+                (true, _) => "is suspended",
+                (false, true) => "does not update this object",
+                (false, false) => "skips this object",
+            };
+            let message = format!(
+                "the manifest is not applied, because {} {reason}. Its effect was not checked",
+                unit.id
+            );
+            self.notes.push(report(NOT_APPLIED, new, unit, message));
+        }
+    }
+
+    /// Accounts for an edited manifest that is sent.
+    fn add_edit(
+        &mut self,
+        new: &DecodedObject<'a>,
+        forms: ObjectForms<'_, 'a>,
+        Membership { unit, member }: Membership<'_>,
+        units: &LandscapeUnits,
+    ) {
+        let mut dependencies = units.new.list_dependencies(unit).into_iter();
+        if let Some(suspended) = dependencies.find(|other| other.is_suspended) {
+            let message = format!(
+                "the manifest is not applied for now, because {} waits for the suspended {}",
+                unit.id, suspended.id
+            );
+            self.notes
+                .push(report(NOT_APPLIED, new, suspended, message));
+        }
+        let kept = KeptFields::new(&member.kept_fields);
+        let is_readable = |old: &&DecodedObject<'a>| old.is_decoded() && new.is_decoded();
+        let Some(old) = forms.old.filter(|_| !kept.is_empty()).filter(is_readable) else {
+            return;
+        };
+        let mut overlay = FieldOverlay::default();
+        let mut paths = kept.restore(&mut overlay, old.cursor(), new.cursor());
+        if paths.is_empty() {
+            return;
+        }
+        let document = overlay.apply_to(new.document, new.text, new.object.node);
+        self.reduced.insert(member.key.clone(), document);
+        // An edit that only catches up with the stored object is not meant to have an effect.
+        if let Some(export) = forms.export {
+            let different = kept.restore(&mut overlay, export.cursor(), new.cursor());
+            paths.retain(|path| different.contains(path));
+        }
+        if let Some(first) = paths.first() {
+            let names = paths.iter().map(|path| quoted(&path.to_string()));
+            let message = format!(
+                "the edit to {} is not applied, because {} keeps the stored value",
+                join_truncated(names, MAX_LISTED, MAX_LISTED),
+                unit.id
+            );
+            let mut note = report(NOT_APPLIED, new, unit, message);
+            note.place.span = locate_field(new, first).unwrap_or(note.place.span);
+            self.notes.push(note);
+        }
+    }
+
+    fn add_removal(
+        &mut self,
+        old: &DecodedObject<'a>,
+        forms: ObjectForms<'_, 'a>,
+        units: &LandscapeUnits,
+    ) {
+        let key = old.object.owned_key();
+        let owners = units.old.iter().flat_map(|old| old.find_all(&key));
+        let owners: Vec<_> = owners.collect();
+        let is_deleted = owners.iter().any(|owner| units.deletes(*owner));
+        let Some(owner) = owners.first().filter(|_| !is_deleted) else {
+            return;
+        };
+        let successor = units.new.get(&owner.unit.id);
+        let reason = match successor {
+            Some(unit) if unit.is_suspended => "is suspended",
+            Some(_) => "does not prune it",
+            None => "leaves it behind",
+        };
+        let message = format!(
+            "the manifest is removed, but the object stays, because {} {reason}",
+            owner.unit.id
+        );
+        let unit = successor.unwrap_or(owner.unit);
+        self.notes.push(report(NOT_APPLIED, old, unit, message));
+        self.untouched.insert(key, forms.export.is_some());
+    }
+
+    /// Returns the revisions that take effect.
+    pub(super) fn apply<'s>(&'s self, mut objects: RevisionObjects<'s>) -> RevisionObjects<'s> {
+        if self.untouched.is_empty() && self.reduced.is_empty() {
+            return objects;
+        }
+        let is_exported =
+            |item: &DecodedObject<'_>| self.untouched.get(&item.object.owned_key()).copied();
+        let stored = objects
+            .exports
+            .extract_if(.., |item| is_exported(item).is_some());
+        let mut remaining: Vec<_> = stored.collect();
+        objects.old.rewrite(|item| match is_exported(&item) {
+            None => Some(item),
+            Some(is_exported) => {
+                remaining.extend((!is_exported).then_some(item));
+                None
+            }
+        });
+        objects.new.rewrite(|item| {
+            let key = item.object.owned_key();
+            match self.reduced.get(&key) {
+                Some(document) => Some(item.with_content(Some(document))),
+                None => (!self.untouched.contains_key(&key)).then_some(item),
+            }
+        });
+        let shared = &mut objects.shared;
+        shared.rewrite(|item| (is_exported(&item) != Some(true)).then_some(item));
+        shared.add_objects(remaining);
+        objects
+    }
+}
+
+/// Returns the kind and namespace. An export that has one such object is taken to have them all.
+fn find_scope<'l>(item: &'l DecodedObject<'_>) -> (&'static str, &'l str) {
+    (item.object.kind.as_str(), item.object.namespace())
+}
+
+fn locate_field(item: &DecodedObject<'_>, path: &FieldPath) -> Option<Span> {
+    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
+    let node = steps.try_fold(item.object.node, |node, step| step.node(tree, node))?;
+    Some(tree.span(node))
+}
+
+/// Returns a note about `item` that points to the deployer's object.
+fn report(
+    code: &'static str,
+    item: &DecodedObject<'_>,
+    unit: &ApplyUnit,
+    message: String,
+) -> Finding {
+    let label = |place| Label {
+        place,
+        text: format!("the {}", unit.id.kind),
+    };
+    Finding {
+        subject: Arc::clone(item.subject()),
+        related: unit.definition.into_iter().map(label).collect(),
+        ..Finding::without_rule(
+            code,
+            Severity::Warning,
+            Origin::Change,
+            item.name_at(),
+            message,
+        )
+    }
+}
