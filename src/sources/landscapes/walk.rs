@@ -294,6 +294,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         self.loaded().units.push(Rc::new(LoadedUnit {
             apply,
+            file: entry.to_owned(),
             gaps: Vec::new(),
             manifests: Vec::new(),
             children: Vec::new(),
