@@ -38,6 +38,8 @@ pub struct Deployment {
     pub(crate) landscapes: Vec<String>,
     /// Set by `Sources::set_release`.
     pub(crate) release: GardenerRelease,
+    /// Whether `release` comes from the garden's `gardener-info` ConfigMap.
+    pub(crate) is_release_published: bool,
     /// Set by `Sources::set_field_evidence`.
     pub(crate) field_evidence: FieldEvidence,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.

@@ -37,6 +37,16 @@ pub(crate) struct ChangedFile {
     pub feeds_objects: bool,
 }
 
+impl ChangedFile {
+    /// Records that it has an object of another kind that a Shoot depends on.
+    pub(crate) fn mark_as_neighbor(&mut self) {
+        if self.decision == FileDecision::Unrelated {
+            self.decision = FileDecision::Checked;
+            "contains an object that Shoots depend on".clone_into(&mut self.reason);
+        }
+    }
+}
+
 /// A change that can weaken the check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct PolicyChange {

@@ -23,6 +23,9 @@ pub(crate) struct ShootCounts {
     pub shoots_in_manifests: usize,
     /// The exports and clusters that stored objects were read from.
     pub exports: Vec<ExportSummary>,
+    /// The Gardener version. Present only if it comes from the `gardener-info` ConfigMap.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub published_version: Option<String>,
 }
 
 impl ShootCounts {
@@ -34,6 +37,7 @@ impl ShootCounts {
             shoots,
             shoots_in_manifests: shoots.saturating_sub(stored_only.sum()),
             exports,
+            published_version: find_published_version(sources),
         }
     }
 
@@ -59,8 +63,22 @@ impl ShootCounts {
             shoots: stored.fold(manifests().count() + only_stored, usize::max),
             shoots_in_manifests: manifests().count(),
             exports,
+            published_version: find_published_version(sources),
         }
     }
+
+    /// Says which Gardener version was used, if the garden supplied it.
+    pub(crate) fn describe_version(&self) -> Option<String> {
+        let version = self.published_version.as_ref()?;
+        Some(format!("Gardener {version}, according to gardener-info"))
+    }
+}
+
+fn find_published_version(sources: &Sources) -> Option<String> {
+    let deployment = sources.deployment();
+    deployment
+        .is_release_published
+        .then(|| deployment.release.to_string())
 }
 
 impl fmt::Display for ShootCounts {
@@ -95,6 +113,7 @@ impl fmt::Display for ShootCounts {
                 "; the fleet is incomplete, because only {names} could be read"
             )?;
         }
-        Ok(())
+        self.describe_version()
+            .map_or(Ok(()), |version| write!(f, "; {version}"))
     }
 }

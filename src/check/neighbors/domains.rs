@@ -10,6 +10,7 @@ use crate::analysis::resolution::projects::read_project_name;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::shoot::{conflicting_settings, domain_in_use};
 
@@ -44,9 +45,11 @@ pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>
     if by_domain.is_empty() {
         return;
     }
-    let manifests = neighbors.manifests.of_kind(SHOOT).iter();
+    let mut manifests = neighbors.manifests.of_kind(SHOOT).to_vec();
+    manifests.retain(|shoot| shoot.get(DOMAIN).is_set());
+    manifests.stable_sort_by_key(|shoot| (shoot.source.path(), shoot.id()));
     let (older, newer): (Vec<_>, Vec<_>) = manifests
-        .filter(|shoot| shoot.get(DOMAIN).is_set())
+        .iter()
         .partition(|shoot| neighbors.keeps(**shoot, DOMAIN));
     let stored = neighbors.stored.of_kind(SHOOT).iter();
     let mut is_decided = vec![false; check.shoots.len()];

@@ -2,8 +2,10 @@
 
 use super::LintComparison;
 use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::source::Sources;
+use crate::ops::assessment::{Assessment, Category};
 use crate::ops::diff::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
 
 impl LintComparison {
@@ -28,8 +30,12 @@ impl LintComparison {
     }
 }
 
-/// Returns a note if the server accepts what cpcap expected it to reject.
-pub(super) fn describe_disagreement(result: &DryRunResult, sources: &Sources) -> Option<Finding> {
+/// Says so if the server accepts what cpcap expected it to reject.
+pub(super) fn add_disagreement(
+    assessment: &mut Assessment<'_>,
+    result: &DryRunResult,
+    sources: &Sources,
+) {
     let describe = |error: &Finding| Label {
         place: error.place,
         text: format!(
@@ -40,7 +46,7 @@ pub(super) fn describe_disagreement(result: &DryRunResult, sources: &Sources) ->
         ),
     };
     let message = match result.overruled.len() {
-        0 => return None,
+        0 => return,
         1 => "the API server accepted the dry run, which overrules this error of cpcap",
         _ => "the API server accepted the dry run, which overrules these errors of cpcap",
     };
@@ -57,5 +63,15 @@ pub(super) fn describe_disagreement(result: &DryRunResult, sources: &Sources) ->
         )
     };
     SourceMap::new(sources).relocate(&mut note);
-    Some(note)
+    if result.lacks_forecast {
+        let name = format!("the change to Shoot {}", result.subject.qualified());
+        assessment
+            .summary
+            .record_gap(CoverageGap::UnanalyzedField, name);
+        note.help = Some(
+            "the forecast for this Shoot rests on the same error, so its risks are unknown"
+                .to_owned(),
+        );
+    }
+    assessment.add_findings(Category::Advice, [note]);
 }

@@ -6,12 +6,14 @@ mod neighbors;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
+mod unread_neighbors;
 
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
@@ -22,6 +24,7 @@ use crate::ops::assessment::{Assessment, Category, LandscapePolicy};
 use crate::ops::diff::{Comparison, DryRunResult, Revisions, ServerDryRun, compare_with_base};
 
 pub(crate) use new_findings::LintComparison;
+pub(crate) use unread_neighbors::UnreadFile;
 
 /// Two revisions of one landscape. A file that did not change has the same ID in both.
 #[derive(Clone, Copy)]
@@ -35,6 +38,8 @@ pub(crate) struct CheckRequest<'a> {
     pub base_gates: Gates,
     /// The lowest severity at which a new finding fails the check.
     pub deny: Severity,
+    /// The changed files that are in no landscape.
+    pub unread_files: &'a [UnreadFile],
     /// Set if the API server is to be asked about the changed objects.
     pub dry_run: Option<&'a ServerDryRun<'a>>,
 }
@@ -44,11 +49,19 @@ pub(crate) struct ChangeFindings {
     lint: LintComparison,
     /// One for each changed object of another kind that a Shoot depends on.
     neighbor_edits: Vec<(Category, Finding)>,
+    /// The names of the unread files that a Shoot may depend on, each with its finding.
+    unread_files: Vec<(String, Finding)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
 }
 
 impl ChangeFindings {
+    /// The files with a changed object of another kind that a Shoot depends on.
+    pub(crate) fn list_neighbor_files(&self) -> impl Iterator<Item = FileId> {
+        let edits = self.neighbor_edits.iter();
+        edits.map(|(_, finding)| finding.place.file)
+    }
+
     /// Assesses the change together with these findings.
     pub(crate) fn assess<'a>(
         self,
@@ -71,9 +84,14 @@ impl ChangeFindings {
                 assessment.add_findings(category, [finding]);
             }
         }
-        let results = self.dry_run.iter().flatten();
-        let notes = results.filter_map(|result| dry_run::describe_disagreement(result, sources));
-        assessment.add_findings(Category::Advice, notes);
+        for (name, mut finding) in self.unread_files {
+            SourceMap::new(sources).relocate(&mut finding);
+            assessment.summary.record_gap(CoverageGap::UnreadFile, name);
+            assessment.add_findings(Category::Gap, [finding]);
+        }
+        for result in self.dry_run.iter().flatten() {
+            dry_run::add_disagreement(&mut assessment, result, sources);
+        }
         assessment
     }
 }
@@ -134,16 +152,17 @@ pub(crate) fn check_change<T>(
         };
         request.run()
     };
-    let (mut outcome, neighbor_edits) = {
+    let (mut outcome, neighbor_edits, unread_files) = {
         let kept = new.iter().filter(|file| shared.contains(&file.file));
         let base: Vec<_> = old.iter().chain(kept).chain(&context).collect();
         let current: Vec<_> = new.iter().chain(&context).collect();
         let neighbors = Neighbors::new(sources, &current, Some(&base));
         let outcome = lint(new.iter().collect(), Vec::new(), &neighbors, settings);
-        (
-            outcome,
-            neighbors::list_changed_neighbors(&neighbors, request.deny),
-        )
+        let unread = request.unread_files.iter();
+        let unread =
+            unread.filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)));
+        let edits = neighbors::list_changed_neighbors(&neighbors, request);
+        (outcome, edits, unread.collect())
     };
     let known_projects = ProjectNames::from_files(new.iter().chain(&context)).list_namespaces();
     let upgrade = take_release_findings(request, &mut outcome.findings);
@@ -202,6 +221,7 @@ pub(crate) fn check_change<T>(
             let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
             comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());
             let findings = ChangeFindings {
+                unread_files,
                 dry_run,
                 lint: comparison,
                 neighbor_edits,

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
     CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SHOOT, has_placeholder, literal,
@@ -43,7 +44,7 @@ struct Dependency<'a> {
 /// Returns one item for each changed object that a Shoot depends on.
 pub(super) fn list_changed_neighbors(
     neighbors: &Neighbors<'_>,
-    deny: Severity,
+    request: CheckRequest<'_>,
 ) -> Vec<(Category, Finding)> {
     let Some(base) = &neighbors.base else {
         return Vec::new();
@@ -55,7 +56,7 @@ pub(super) fn list_changed_neighbors(
     if list_ids(base) == list_ids(&neighbors.manifests) {
         return Vec::new();
     }
-    let mut dependencies = find_references(neighbors, base);
+    let mut dependencies = find_references(neighbors, base, request.unread_files);
     dependencies.extend(find_memberships(neighbors, base));
     let by_object = dependencies.into_iter();
     let by_object = by_object.map(|dependency| (dependency.object.id(), dependency));
@@ -63,7 +64,7 @@ pub(super) fn list_changed_neighbors(
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
         let (category, mut finding) = describe_edit(neighbors, &users)?;
         map.relocate(&mut finding);
-        let is_denied = category == Category::Warning && deny <= Severity::Warning;
+        let is_denied = category == Category::Warning && request.deny <= Severity::Warning;
         Some((if is_denied { Category::Error } else { category }, finding))
     };
     group_by_key(by_object)
@@ -73,7 +74,11 @@ pub(super) fn list_changed_neighbors(
 }
 
 /// Finds the changed bindings and ConfigMaps.
-fn find_references<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Vec<Dependency<'a>> {
+fn find_references<'a>(
+    neighbors: &Neighbors<'a>,
+    base: &ObjectIndex<'a>,
+    unread_files: &[UnreadFile],
+) -> Vec<Dependency<'a>> {
     let (manifests, mut found) = (&neighbors.manifests, Vec::new());
     let is_one_landscape = neighbors.sources.deployment().is_one_landscape;
     for reference in ShootReference::ALL {
@@ -91,7 +96,13 @@ fn find_references<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Vec
                         .any(|namespace| !manifests.find(kind, namespace, old.name).is_empty());
                     // The object may have belonged to a namesake in another landscape.
                     let is_shared = !is_one_landscape && base.namesakes(shoot).len() > 1;
-                    if remains || may_be_hidden || is_shared && !old.source.is_beside(shoot.source)
+                    let may_have_moved = unread_files
+                        .iter()
+                        .any(|file| file.may_define(shoot, reference));
+                    if remains
+                        || may_have_moved
+                        || may_be_hidden
+                        || is_shared && !old.source.is_beside(shoot.source)
                     {
                         continue;
                     }

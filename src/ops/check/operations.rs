@@ -6,11 +6,11 @@ use std::collections::HashSet;
 use super::{CheckRequest, LintComparison};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
 use crate::check::lint::lint_with_context;
-use crate::check::rules::shoot::name_too_long;
+use crate::check::rules::shoot::{conflicting_settings, name_too_long};
 use crate::ops::diff::{ChangeState, Diff};
 
 /// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
@@ -44,6 +44,7 @@ impl LintComparison {
             }
             sent.insert(name);
         }
+        self.drop_missing_default_domains(diff);
         let mut warnings = self.take_errors_of_other_requests(request, &sent);
         warnings.extend(find_creation_warnings(request, &added));
         // That warning guesses the name of the project.
@@ -53,6 +54,21 @@ impl LintComparison {
                 || namespace.is_none_or(|namespace| !known_projects.contains(namespace))
         });
         self.add_new(warnings, request.deny);
+    }
+
+    /// `lint` asks for the domain of a primary DNS provider, although the stored Shoot has a default
+    /// domain. The provider is the mistake then.
+    fn drop_missing_default_domains(&mut self, diff: &Diff<'_>) {
+        self.errors.retain(|error| {
+            let is_cause = |rejection: &Finding| {
+                rejection.rule == conflicting_settings::RULE.name
+                    && rejection.field.last_name() == "primary"
+                    && rejection.subject == error.subject
+            };
+            error.error_type != Some(ErrorType::Required)
+                || error.field.last_name() != "domain"
+                || !diff.refused.iter().any(is_cause)
+        });
     }
 
     /// Turns errors into warnings if their object is unchanged, and only a request that the change

@@ -393,6 +393,9 @@ fn analyze_pairs<T>(
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, &compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
+    if let Some(dry_run) = dry_run {
+        dry_run.drop_refuted_risks(&objects, &mut details);
+    }
 
     gaps.append(paired.pairing_gaps);
     gaps.append(stored_coverage::find_missing_shoots(

@@ -60,6 +60,7 @@ impl EditedFiles {
             settings,
             base_gates: settings.gates,
             deny: request.deny,
+            unread_files: &[],
             dry_run: None,
         };
         check_change(check, |comparison, lint| {

@@ -193,6 +193,9 @@ impl LoadedInputs<'_> {
             provider_rules: settings::provider_rules(&provider, self.reader.config()),
             ..Settings::at(TimeArg::or_now(request.now, io.now))
         };
+        if let Some(coverage) = &mut self.coverage {
+            *coverage = ShootCounts::new(&self.sources, coverage.shoots);
+        }
         settings::fields::configure_fields(
             self.reader.config(),
             self.landscape.as_deref(),

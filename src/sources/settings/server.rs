@@ -33,9 +33,12 @@ pub(crate) fn configure_server(
     sources: &mut Sources,
 ) -> CliResult<(Gates, Vec<String>)> {
     let mut warnings = Vec::new();
-    let release = chosen_release(args, config)
-        .or_else(|| find_published_release(inputs, sources, &mut warnings))
-        .unwrap_or(GardenerRelease::ASSUMED);
+    let published = match chosen_release(args, config) {
+        Some(_) => None,
+        None => find_published_release(inputs, sources, &mut warnings),
+    };
+    let release = published.unwrap_or_else(|| selected_release(args, config));
+    sources.deployment_mut().is_release_published = published.is_some();
     warnings.extend(release.range_notice());
     let mut chosen: Vec<(&str, bool)> = Vec::new();
     if let Some(config) = config {

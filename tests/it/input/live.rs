@@ -25,7 +25,7 @@ fn profile() -> String {
 }
 
 /// Returns a directory whose `kubectl` is a shell script that logs its calls.
-fn install_kubectl(script: &str) -> Dir {
+pub(super) fn install_kubectl(script: &str) -> Dir {
     let text = format!("#!/bin/sh\n[ $# = 0 ] && exit\necho \"$*\" >> \"$0.log\"\n{script}\n");
     let tools = Dir::with(&[("kubectl", &text)]);
     let path = tools.path().join("kubectl");
@@ -46,7 +46,7 @@ fn run_with_script(script: &str, args: &[&str]) -> (Ran, String) {
 }
 
 #[test]
-fn kubectl_only_gets_the_three_kinds() {
+fn kubectl_only_gets_objects() {
     let (ran, calls) = run_with_script(
         &format!("echo '{EMPTY_LIST}'"),
         &["uses", "--context=-a b", "--namespace=garden-a"],
@@ -59,10 +59,43 @@ fn kubectl_only_gets_the_three_kinds() {
         format!(
             "get cloudprofiles.core.gardener.cloud {options}\n\
              get shoots.core.gardener.cloud --namespace=garden-a {options}\n\
-             get namespacedcloudprofiles.core.gardener.cloud --namespace=garden-a {options}\n"
+             get namespacedcloudprofiles.core.gardener.cloud --namespace=garden-a {options}\n\
+             get controllerregistrations.core.gardener.cloud {options}\n\
+             get configmap gardener-info --namespace=gardener-system-public {options}\n"
         )
     );
     assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
+}
+
+#[test]
+fn the_garden_supplies_its_version_unless_the_user_does() {
+    let info = json!({
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": "gardener-info", "namespace": "gardener-system-public"},
+        "data": {"gardenerAPIServer": "version: v1.149.3-dev"},
+    });
+    let shoot = shoot("garden-shop", "web", "1.32.9");
+    let run = |answer: &str, flags: &[&str]| {
+        let script = format!(
+            "case \"$2\" in configmap) {answer} ;; shoots*) echo '{shoot}' ;; *) echo '{EMPTY_LIST}' ;; esac"
+        );
+        let (ran, calls) = run_with_script(&script, &[&["uses"], flags].concat());
+        assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
+        (ran.stderr, calls.contains("gardener-info"))
+    };
+    let (counts, answer) = (
+        "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster",
+        format!("echo '{info}'"),
+    );
+    let version = "Gardener 1.149.3, according to gardener-info";
+    assert_eq!(run(&answer, &[]), (format!("{counts}; {version}\n"), true));
+    let chosen = run(&answer, &["--gardener-version=1.150"]);
+    assert_eq!(chosen, (format!("{counts}\n"), false));
+    for reason in ["Forbidden", "NotFound"] {
+        let answer = format!("echo 'Error from server ({reason}): no' >&2; exit 1");
+        assert_eq!(run(&answer, &[]), (format!("{counts}\n"), true));
+    }
 }
 
 #[test]
@@ -205,7 +238,7 @@ fn commands_about_profiles_do_not_list_shoots() {
             .filter_map(|call| call.split([' ', '.']).nth(1));
         assert_eq!(
             Vec::from_iter(BTreeSet::from_iter(resources)),
-            ["cloudprofiles", "namespacedcloudprofiles"]
+            ["cloudprofiles", "configmap", "namespacedcloudprofiles"]
         );
     }
 }
@@ -286,13 +319,13 @@ impl Drop for Server {
 }
 
 /// A kube-apiserver with etcd. Its kubeconfig has the contexts `admin`, `owner` and `stranger`.
-struct Cluster {
+pub(super) struct Cluster {
     _servers: [Server; 2],
     dir: Dir,
 }
 
 impl Cluster {
-    fn start() -> Self {
+    pub(super) fn start() -> Self {
         let listeners = [(); 3].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
         let [client, peer, port] = listeners.map(|listener| listener.local_addr().unwrap().port());
         let users = ["admin", "owner", "stranger"];
@@ -350,7 +383,7 @@ impl Cluster {
         [("KUBECONFIG", path("kubeconfig")), ("HOME", path("home"))]
     }
 
-    fn kubectl(&self, args: &[&str], input: &str) -> Result<String, String> {
+    pub(super) fn kubectl(&self, args: &[&str], input: &str) -> Result<String, String> {
         let mut command = Command::new("kubectl");
         command.args(args).envs(self.env()).stdin(Stdio::piped());
         let mut child = command
@@ -371,7 +404,7 @@ impl Cluster {
         }
     }
 
-    fn wait_for(&self, args: &[&str]) {
+    pub(super) fn wait_for(&self, args: &[&str]) {
         let started = Instant::now();
         while let Err(error) = self.kubectl(args, "") {
             let log = || fs::read_to_string(self.dir.path().join("kube-apiserver.log")).unwrap();
@@ -384,7 +417,7 @@ impl Cluster {
         }
     }
 
-    fn create(&self, items: &[Value]) {
+    pub(super) fn create(&self, items: &[Value]) {
         let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
         self.kubectl(
             &["create", "--validate=false", "--filename=-"],
@@ -393,7 +426,7 @@ impl Cluster {
         .unwrap();
     }
 
-    fn run(&self, dir: &Dir, args: &[&str]) -> Ran {
+    pub(super) fn run(&self, dir: &Dir, args: &[&str]) -> Ran {
         let env = self.env();
         dir.run_with(
             args,
@@ -404,7 +437,7 @@ impl Cluster {
 }
 
 /// A CustomResourceDefinition that stands in for one of Gardener's kinds.
-fn definition(kind: &str, scope: &str) -> Value {
+pub(super) fn definition(kind: &str, scope: &str) -> Value {
     let plural = kind.to_lowercase() + "s";
     let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
     json!({
@@ -421,7 +454,7 @@ fn definition(kind: &str, scope: &str) -> Value {
 }
 
 /// Everybody may list CloudProfiles, and `owner` the other kinds in `garden-shop`.
-fn permissions() -> Vec<Value> {
+pub(super) fn permissions() -> Vec<Value> {
     let api = "rbac.authorization.k8s.io/v1";
     let role = |name: &str, resources: &[&str]| {
         let rule = json!({"apiGroups": ["core.gardener.cloud"], "resources": resources, "verbs": ["list"]});

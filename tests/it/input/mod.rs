@@ -2,6 +2,7 @@
 
 pub(crate) mod context_settings;
 pub(crate) mod discovery;
+mod dry_run;
 pub(crate) mod encodings;
 mod exports;
 pub(crate) mod fast_parser;

@@ -5,10 +5,9 @@ use std::collections::HashMap;
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use super::document::NEIGHBOR_KINDS;
 use super::section::ExportSection;
 use super::unused_fields::{ROTATION, UNUSED_FIELDS};
-use super::{Export, ExportFile, ExportWarning, ExportedObject, StoredObject};
+use super::{Export, ExportFile, ExportWarning, ExportedObject, NEIGHBOR_KINDS, StoredObject};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{ObjectKind, qualified_name};

@@ -4,7 +4,7 @@ use super::copies::ObjectState;
 use super::foreign_lines::{TABLE, quote};
 use super::section::ObjectText;
 use super::unused_fields::find_unused_fields;
-use super::{ExportError, StoredObject};
+use super::{ExportError, NEIGHBOR_KINDS, StoredObject};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{API_VERSION, ObjectKind, RETIRED_GROUP, group_of, is_map};
@@ -14,13 +14,6 @@ use crate::base::yaml::{NodeId, NodeValue, ProblemKind, YamlDocument};
 
 /// The kinds that are kept besides the three: they have feature gates and the owners of Shoots.
 const RELATED_KINDS: [&str; 2] = ["Garden", "Project"];
-/// The kinds that Shoots are checked against.
-pub(super) const NEIGHBOR_KINDS: [&str; 4] = [
-    "ConfigMap",
-    "ControllerRegistration",
-    "CredentialsBinding",
-    "SecretBinding",
-];
 /// A ConfigMap is kept only if it has one of these. Gardens have several others for each Shoot.
 const CONFIG_MAP_MARKERS: [&str; 3] = [
     "audit.k8s.io/",

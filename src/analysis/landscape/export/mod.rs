@@ -31,6 +31,13 @@ use document::{LocatedDocument, ObjectCollector};
 use section::ObjectText;
 use split::{Part, PartKind, split_stream};
 
+/// The kinds that Shoots are checked against.
+const NEIGHBOR_KINDS: [&str; 4] = [
+    "ConfigMap",
+    "ControllerRegistration",
+    "CredentialsBinding",
+    "SecretBinding",
+];
 /// The maximum number of objects in one export.
 const MAX_OBJECTS: usize = 200_000;
 /// The maximum size of one export, after decompression.

@@ -34,9 +34,9 @@ pub(in crate::cli) struct CheckArgs {
     pub rendered: Vec<PathBuf>,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Also send each changed profile and Shoot to the API server as a dry run.
+    /// Send changed objects to the API server as dry runs.
     ///
-    /// Needs --live, and write permission on these objects, although nothing is stored. Such
+    /// Sends only profiles and Shoots. Needs --live, and write permission although nothing is stored. Such
     /// credentials are unsafe in a CI job that an untrusted pull request can modify. Where the
     /// server and cpcap disagree about an object, the server wins, unless the object depends on
     /// another one in the change.

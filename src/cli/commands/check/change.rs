@@ -1,5 +1,6 @@
 //! Loads the change to check: a branch, or the output of the user's own renderer.
 
+use std::collections::HashSet;
 use std::path::Path;
 
 use super::args::{CheckArgs, CheckFormat};
@@ -8,20 +9,23 @@ use super::output;
 use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
 use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
+use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
-use crate::ops::changed_files::{ChangeReview, PolicyChange};
+use crate::ops::changed_files::{ChangeReview, ChangedFile, FileDecision, PolicyChange};
+use crate::ops::check::UnreadFile;
 use crate::ops::check::policy::describe_config_changes;
 use crate::sources::exports::ExportRequest;
 use crate::sources::landscapes::Workspace;
 use crate::sources::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
 use crate::sources::reader::InputReader;
-use crate::sources::repository::{FileTree, Repository, find_base};
+use crate::sources::repository::{FileTree, Repository, find_base, is_manifest_name};
 use crate::sources::runner::{Loader, RevisionManifests};
 use crate::sources::{baseline, inputs};
 
 pub(super) struct LoadedChange {
     pub revisions: RevisionManifests,
     pub review: ChangeReview,
+    pub unread_files: Vec<UnreadFile>,
     /// The name of the old revision.
     pub base_label: String,
     /// The name of the new revision, if it was rendered by the user.
@@ -56,6 +60,7 @@ impl LoadedChange {
         Ok(Self {
             revisions,
             review,
+            unread_files: Vec::new(),
             base_label: label(|paths| &paths.old),
             rendered_label: Some(label(|paths| &paths.new)),
             base_settings: None,
@@ -138,6 +143,7 @@ impl LoadedChange {
         review.policy_changes.extend(export_change.policy_changes);
         let base_settings = base_config.filter(|(_, text)| !text.is_empty());
         Ok(Self {
+            unread_files: find_unread_files(&review, &revisions, &new, reader, &cwd),
             revisions,
             review,
             base_label: base.label,
@@ -146,6 +152,36 @@ impl LoadedChange {
             base_exports,
         })
     }
+}
+
+/// Reads the changed manifests that no landscape includes, unless the user has left them out.
+fn find_unread_files(
+    review: &ChangeReview,
+    revisions: &RevisionManifests,
+    tree: &FileTree,
+    reader: &InputReader<'_>,
+    cwd: &Path,
+) -> Vec<UnreadFile> {
+    if reader.options().landscapes.landscape.is_some() {
+        return Vec::new();
+    }
+    let landscapes = revisions.landscapes.iter().chain([&revisions.context]);
+    let loaded = landscapes.flat_map(|landscape| &landscape.new);
+    let loaded: HashSet<_> = loaded
+        .map(|input| revisions.sources.get(input.file).name())
+        .collect();
+    let read = |file: &ChangedFile| {
+        let path = tree.locate(&file.path, cwd).filter(|path| {
+            let absolute = tree.root.join(path);
+            file.decision == FileDecision::Unrelated
+                && is_manifest_name(path)
+                && !loaded.contains(file.path.as_str())
+                && !matches_patterns(reader.exclude(), &absolute)
+                && !reader.exports().paths().contains(&absolute)
+        })?;
+        UnreadFile::new(&file.path, tree.read_lossy(&path))
+    };
+    review.files.iter().filter_map(read).collect()
 }
 
 /// Adds the settings and exports that the base has for a removed landscape.

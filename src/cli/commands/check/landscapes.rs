@@ -1,6 +1,8 @@
 //! Checks the loaded revisions of each landscape, and collects one report.
 
+use std::collections::HashSet;
 use std::io;
+use std::path::PathBuf;
 
 use super::args::CheckArgs;
 use crate::base::config::Gates;
@@ -10,7 +12,7 @@ use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::Definitions;
-use crate::ops::check::{CheckRequest, check_change};
+use crate::ops::check::{CheckRequest, UnreadFile, check_change};
 use crate::ops::diff::{DryRunRequest, ServerDryRun};
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
@@ -24,6 +26,7 @@ pub(super) struct LandscapeCheck<'a> {
     pub args: &'a CheckArgs,
     pub base_label: &'a str,
     pub base_settings: Option<&'a Configuration>,
+    pub unread_files: &'a [UnreadFile],
     pub has_json: bool,
 }
 
@@ -31,6 +34,8 @@ pub(super) struct CheckResult {
     pub report: CheckReport,
     pub sources: Sources,
     pub now: Time,
+    /// The absolute paths of the files with other objects that Shoots depend on, if those changed.
+    pub neighbor_paths: HashSet<PathBuf>,
 }
 
 impl LandscapeCheck<'_> {
@@ -64,6 +69,7 @@ impl LandscapeCheck<'_> {
             })
             .collect();
         let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
         let send = |request: &DryRunRequest| client.send(request);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&send));
@@ -82,6 +88,7 @@ impl LandscapeCheck<'_> {
                 base_gates,
                 settings: &loaded.settings,
                 deny,
+                unread_files: self.unread_files,
                 dry_run: dry_run.as_ref(),
             };
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
@@ -89,6 +96,8 @@ impl LandscapeCheck<'_> {
                 if let Some(results) = &findings.dry_run {
                     report.add_dry_run(results);
                 }
+                let files = findings.list_neighbor_files();
+                neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
                 let mut assessment = findings.assess(comparison, sources, policy);
                 assessment.add_duplicates(duplicates);
                 report.add_landscape(&assessment, sources)
@@ -102,6 +111,7 @@ impl LandscapeCheck<'_> {
             report,
             sources,
             now,
+            neighbor_paths,
         })
     }
 

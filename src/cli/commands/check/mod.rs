@@ -7,6 +7,7 @@ mod landscapes;
 mod output;
 
 use crate::cli::destination::resolve_destinations;
+use crate::host::paths::normalize_path;
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::ops::changed_files::PolicyChange;
 use crate::sources::runner::{InputRequest, Loader};
@@ -33,6 +34,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let check = LandscapeCheck {
         args,
         base_label: &change.base_label,
+        unread_files: &change.unread_files,
         base_settings: change.base_settings.as_ref(),
         has_json: destinations
             .iter()
@@ -73,7 +75,13 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         mut report,
         mut sources,
         now,
+        neighbor_paths,
     } = result;
+    for file in &mut review.files {
+        if neighbor_paths.contains(&normalize_path(&io.cwd.join(&file.path))) {
+            file.mark_as_neighbor();
+        }
+    }
     report.files = review.files;
     report.rendered = change.rendered_label;
     for change in review.policy_changes {

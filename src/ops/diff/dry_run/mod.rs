@@ -15,12 +15,13 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::PairedRevisions;
 use super::objects::ObjectPair;
+use super::{ChangedObject, ObjectDetails, PairedRevisions};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Settings;
 use crate::base::coverage::NO_DRY_RUN;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
+use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Span};
 use crate::check::apply::{ObjectChange, is_rejection};
@@ -69,6 +70,8 @@ pub(crate) struct DryRunResult {
     pub outcome: DryRunOutcome,
     /// The rejections that the simulation predicted in vain.
     pub overruled: Vec<Finding>,
+    /// Whether the Shoot's risks were dropped, because they follow from an overruled error.
+    pub lacks_forecast: bool,
 }
 
 /// Why the dry run was given up.
@@ -102,6 +105,36 @@ impl<'s> ServerDryRun<'s> {
     /// If there is a failure, the results are incomplete.
     pub(crate) fn take_failure(&self) -> Option<DryRunFailure> {
         self.failure.take()
+    }
+
+    /// Drops what is forecast for the Shoots that fit their profile only according to the server.
+    pub(super) fn drop_refuted_risks(
+        &self,
+        objects: &[ChangedObject<'_>],
+        details: &mut [ObjectDetails<'_>],
+    ) {
+        let needs_profile =
+            |error: &Finding| matches!(error.origin, Origin::Admission | Origin::Provider);
+        for result in self.results.borrow_mut().iter_mut() {
+            if !result.overruled.iter().any(needs_profile) {
+                continue;
+            }
+            let position = objects.iter().position(|object| {
+                object.item.object.kind == ObjectKind::Shoot
+                    && Arc::ptr_eq(object.item.subject(), &result.subject)
+            });
+            let Some(details) = position.map(|position| &mut details[position]) else {
+                continue;
+            };
+            result.lacks_forecast = !details.risks.is_empty();
+            if result.lacks_forecast {
+                details.risks.clear();
+                details.updates.clear();
+            }
+            details
+                .changes
+                .retain(|change| change.rejection_scope().is_none());
+        }
     }
 
     /// `findings` are those of the simulation. `changes` start with the pairs, in the same order.
@@ -147,6 +180,7 @@ impl<'s> ServerDryRun<'s> {
                     place: item.name_at(),
                     outcome,
                     overruled: review.overruled,
+                    lacks_forecast: false,
                 }),
                 Err(failure) => {
                     self.failure.replace(Some(failure));

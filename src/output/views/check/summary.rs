@@ -105,7 +105,12 @@ impl CheckReport {
         let counts = fleets.iter();
         let counts = counts.map(|fleet| format!("{} in {}", fleet.counts.shoots, fleet.landscape));
         let counts: Vec<String> = counts.collect();
-        vec![format!("Considered {total}{source}: {}", counts.join(", "))]
+        let versions = fleets.iter().filter_map(|fleet| {
+            let version = fleet.counts.describe_version()?;
+            Some(format!("[{}] {version}", fleet.landscape))
+        });
+        let total = format!("Considered {total}{source}: {}", counts.join(", "));
+        [total].into_iter().chain(versions).collect()
     }
 
     /// Shows how to accept the failing risks, unless there are errors to fix first.

@@ -1,0 +1,460 @@
+//! `check --live --server-dry-run`, with a stand-in for kubectl and with a real API server.
+#![cfg(unix)]
+
+use std::fmt::Write as _;
+use std::fs;
+
+use cpcap::cli::Exit;
+use serde_json::{Value, json};
+
+use super::live::{Cluster, definition, install_kubectl, permissions};
+use crate::common::{Dir, Ran, formats, git, golden, root};
+
+const CHECK: [&str; 4] = ["check", "--base=main", "--live", "--server-dry-run"];
+const API_VERSION: &str = "core.gardener.cloud/v1beta1";
+
+fn profile(machine_types: &[&str]) -> Value {
+    let describe = |name: &&str| json!({"name": name, "cpu": "2", "gpu": "0", "memory": "8Gi"});
+    json!({
+        "apiVersion": API_VERSION,
+        "kind": "CloudProfile",
+        "metadata": {"name": "demo"},
+        "spec": {
+            "type": "demo",
+            "kubernetes": {"versions": [{"version": "1.35.4"}, {"version": "1.34.6"}]},
+            "machineImages": [{"name": "os", "versions": [{"version": "2.0.0"}]}],
+            "machineTypes": Vec::from_iter(machine_types.iter().map(describe)),
+            "regions": [{"name": "north", "zones": [{"name": "north-a"}]}],
+        },
+    })
+}
+
+fn shoot(name: &str) -> Value {
+    let machine = json!({"type": "small", "image": {"name": "os", "version": "2.0.0"}});
+    json!({
+        "apiVersion": API_VERSION,
+        "kind": "Shoot",
+        "metadata": {"name": name, "namespace": "garden-shop"},
+        "spec": {
+            "cloudProfile": {"kind": "CloudProfile", "name": "demo"},
+            "credentialsBindingName": "cloud",
+            "region": "north",
+            "purpose": "evaluation",
+            "kubernetes": {"version": "1.34.6"},
+            "networking": {"type": "calico", "nodes": "10.250.0.0/16"},
+            "provider": {
+                "type": "demo",
+                "workers": [{"name": "main", "minimum": 1, "maximum": 2, "zones": ["north-a"], "machine": machine}],
+            },
+        },
+    })
+}
+
+fn edit(mut object: Value, pointer: &str, value: impl Into<Value>) -> Value {
+    let (parent, key) = pointer.rsplit_once('/').unwrap();
+    object.pointer_mut(parent).unwrap()[key] = value.into();
+    object
+}
+
+fn web(pointer: &str, value: impl Into<Value>) -> Value {
+    edit(shoot("web"), pointer, value)
+}
+
+/// Commits `profile.yaml` and `web.yaml`, and then writes the edits. Null removes a file.
+fn branch(edits: &[(&str, Value)]) -> Dir {
+    let dir = Dir::new();
+    let write = |name: &str, object: &Value| match object {
+        Value::Null => fs::remove_file(dir.path().join(name)).unwrap(),
+        _ => dir.write(name, cpcap::base::yaml::write(object).unwrap()),
+    };
+    write("profile.yaml", &profile(&["small"]));
+    write("web.yaml", &shoot("web"));
+    git(dir.path(), &["init", "-q", "-b", "main"]);
+    git(dir.path(), &["add", "-A"]);
+    git(dir.path(), &["commit", "-qm", "Base"]);
+    for (name, object) in edits {
+        write(name, object);
+    }
+    dir
+}
+
+/// What a stand-in for kubectl was asked to do, other than to get objects.
+struct Requests {
+    calls: Vec<String>,
+    objects: Vec<Value>,
+}
+
+/// The cluster has the objects of the base. `answer` is the script that answers each dry run.
+fn run_with_answer(dir: &Dir, answer: &str, flags: &[&str]) -> (Ran, Requests) {
+    let manager = json!({"manager": "deployer", "operation": "Apply", "fieldsV1": {"f:spec": {"f:region": {}}}});
+    let (profile, shoot) = (
+        profile(&["small"]),
+        web("/metadata/managedFields", json!([manager])),
+    );
+    let tools = install_kubectl(&format!(
+        "case \"$*\" in
+           'get cloudprofiles'*) echo '{profile}' ;;
+           'get shoots'*) echo '{shoot}' ;;
+           get*) echo '{{\"apiVersion\": \"v1\", \"items\": [], \"kind\": \"List\"}}' ;;
+           *) object=$(cat); printf '%s\\n' \"$object\" >> \"$0.sent\"; {answer} ;;
+         esac"
+    ));
+    let path = format!(
+        "{}:{}",
+        tools.path().display(),
+        std::env::var("PATH").unwrap()
+    );
+    let ran = dir.run_with(&[&CHECK[..], flags].concat(), "", &[("PATH", &path)]);
+    let read = |name: &str| fs::read_to_string(tools.path().join(name)).unwrap_or_default();
+    let (calls, sent) = (read("kubectl.log"), read("kubectl.sent"));
+    let calls = calls.lines().filter(|call| !call.starts_with("get "));
+    let requests = Requests {
+        calls: calls.map(str::to_owned).collect(),
+        objects: sent.lines().map(|line| line.parse().unwrap()).collect(),
+    };
+    (ran, requests)
+}
+
+fn fail_with(message: &str) -> String {
+    format!("cat >&2 <<'END'\n{message}\nEND\nexit 1")
+}
+
+#[test]
+fn each_apply_mode_has_its_request() {
+    let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
+    let common = "--dry-run=server --filename=- --validate=strict --output=name";
+    let apply = format!("apply {common} --prune=false --selector= --force=false");
+    let forced = format!("{apply} --server-side --force-conflicts --field-manager=deployer");
+    for (mode, call) in [
+        (
+            "client",
+            format!("{apply} --server-side=false --force-conflicts=false"),
+        ),
+        (
+            "server",
+            format!("{apply} --server-side --force-conflicts=false --field-manager=deployer"),
+        ),
+        ("server-force", forced.clone()),
+        ("flux", forced),
+        ("replace", format!("replace {common} --force=false")),
+    ] {
+        let flags = ["--apply-mode", mode, "--context=garden"];
+        let (ran, requests) = run_with_answer(&dir, "true", &flags);
+        assert_eq!(ran.exit, Exit::Success, "{}{}", ran.stdout, ran.stderr);
+        assert_eq!(requests.calls, [call + " --context=garden"]);
+        assert_eq!(requests.objects, [web("/spec/purpose", "production")]);
+    }
+}
+
+#[test]
+fn only_changed_and_complete_objects_of_the_three_kinds_are_sent() {
+    let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}});
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": [secret, shoot("api")]});
+    let dir = branch(&[
+        ("list.yaml", list),
+        (
+            "items.yaml",
+            edit(shoot("items"), "/items", json!([secret])),
+        ),
+        (
+            "unknown.yaml",
+            edit(shoot("unknown"), "/spec/purpose", "${PURPOSE}"),
+        ),
+        (
+            "unplaced.yaml",
+            edit(shoot("unplaced"), "/metadata", json!({"name": "unplaced"})),
+        ),
+        ("web.yaml", Value::Null),
+    ]);
+    let (ran, requests) = run_with_answer(&dir, "true", &["--format=json"]);
+    assert_eq!(requests.objects, [shoot("api")]);
+    let report: Value = ran.stdout.parse().unwrap();
+    let results = report["serverDryRun"].as_array().unwrap().iter();
+    let not_sent = results.filter(|result| result["outcome"] == "notSent");
+    let mut names: Vec<_> = not_sent
+        .map(|result| result["object"]["name"].as_str().unwrap())
+        .collect();
+    names.sort_unstable();
+    assert_eq!(names, ["items", "unknown", "unplaced", "web"]);
+}
+
+#[test]
+fn only_the_command_line_turns_it_on() {
+    let dir = branch(&[]);
+    assert_eq!(dir.run(&["check", "--server-dry-run"]).exit, Exit::Failure);
+    dir.write(".cpcap.yaml", "check: {server-dry-run: true}\n");
+    let ran = dir.run(&["check", "--base=main"]);
+    assert_eq!(ran.exit, Exit::Failure, "{}", ran.stdout);
+}
+
+#[test]
+fn the_report_weighs_the_answers() {
+    let forbidden = |reason: &str| {
+        fail_with(&format!(
+            "Error from server (Forbidden): shoots.core.gardener.cloud \"web\" is forbidden: {reason}"
+        ))
+    };
+    let only = |kind: &str, answer: String| {
+        format!("case $object in *'\"kind\":\"{kind}\",\"metadata'*) {answer};; esac")
+    };
+    let production = || ("web.yaml", web("/spec/purpose", "production"));
+    let big = || {
+        (
+            "web.yaml",
+            web("/spec/provider/workers/0/machine/type", "big"),
+        )
+    };
+    let new_type = || ("profile.yaml", profile(&["small", "big"]));
+    let without_version = || {
+        let versions = json!([{"version": "1.35.4"}]);
+        (
+            "profile.yaml",
+            edit(profile(&["small"]), "/spec/kubernetes/versions", versions),
+        )
+    };
+    let binding = json!({
+        "apiVersion": "security.gardener.cloud/v1alpha1",
+        "kind": "CredentialsBinding",
+        "metadata": {"name": "other", "namespace": "garden-shop"},
+        "provider": {"type": "demo"},
+    });
+    let namespace =
+        json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "garden-new"}});
+    let no_role =
+        "User \"ci\" cannot create resource \"shoots\" in API group \"core.gardener.cloud\"";
+    let invalid = "The Shoot \"web\" is invalid: \n\
+                   * spec.provider.workers[0].machine.type: Unsupported value: \"big\"\n\
+                   * spec.region: Forbidden: no Seed";
+    let cases = [
+        ("Both accept", vec![production()], "true".to_owned()),
+        (
+            "Only the server rejects",
+            vec![production()],
+            forbidden("quota exceeded"),
+        ),
+        ("Both reject", vec![big()], fail_with(invalid)),
+        (
+            "Only the simulation rejects",
+            vec![big()],
+            "true".to_owned(),
+        ),
+        (
+            "An entry and its use",
+            vec![new_type(), big()],
+            only("Shoot", forbidden("unknown type")),
+        ),
+        (
+            "An entry that is not used",
+            vec![new_type(), production()],
+            only("Shoot", forbidden("quota exceeded")),
+        ),
+        (
+            "An entry and its last user",
+            vec![
+                without_version(),
+                ("web.yaml", web("/spec/kubernetes/version", "1.35.4")),
+            ],
+            only(
+                "CloudProfile",
+                fail_with("Error from server (Forbidden): 1.34.6 is in use"),
+            ),
+        ),
+        (
+            "A new Shoot that needs a removed entry",
+            vec![
+                (
+                    "profile.yaml",
+                    edit(
+                        profile(&["small"]),
+                        "/spec/kubernetes/versions",
+                        json!([{"version": "1.34.6"}]),
+                    ),
+                ),
+                (
+                    "api.yaml",
+                    edit(shoot("api"), "/spec/kubernetes/version", "1.35.4"),
+                ),
+            ],
+            "true".to_owned(),
+        ),
+        (
+            "A binding and its use",
+            vec![
+                ("binding.yaml", binding),
+                ("web.yaml", web("/spec/credentialsBindingName", "other")),
+            ],
+            forbidden("no such binding"),
+        ),
+        (
+            "A namespace and its first Shoot",
+            vec![
+                ("namespace.yaml", namespace),
+                (
+                    "api.yaml",
+                    edit(shoot("api"), "/metadata/namespace", "garden-new"),
+                ),
+            ],
+            forbidden(no_role),
+        ),
+        ("No permission", vec![production()], forbidden(no_role)),
+        (
+            "An admission plugin denies a permission",
+            vec![production()],
+            forbidden("user \"ci\" is not allowed to set spec.purpose"),
+        ),
+        (
+            "No server",
+            vec![production()],
+            fail_with("Unable to connect to the server: EOF"),
+        ),
+        (
+            "No webhook",
+            vec![production()],
+            fail_with("Error from server (InternalError): failed calling webhook \"demo\": EOF"),
+        ),
+    ];
+    let mut transcript = String::new();
+    for (title, edits, answer) in cases {
+        let (ran, _) = run_with_answer(&branch(&edits), &answer, &[]);
+        writeln!(
+            transcript,
+            "# {title}: {:?}\n{}{}",
+            ran.exit, ran.stdout, ran.stderr
+        )
+        .unwrap();
+    }
+    golden(root().join("testdata/golden/dry-run.txt"), &transcript);
+}
+
+#[test]
+fn a_server_that_does_not_answer_is_given_up() {
+    let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
+    let (ran, _) = run_with_answer(&dir, "exec sleep 600", &["--live-timeout=5"]);
+    assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
+    assert!(
+        ran.stderr.contains("did not finish within 5s"),
+        "{}",
+        ran.stderr
+    );
+}
+
+#[test]
+fn text_from_the_server_stays_text() {
+    let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
+    let answer = fail_with(
+        "Error from server: denied \u{1b}[31m\n::error::injected\n<img src=x> [link](https://example.org)",
+    );
+    for format in formats("check") {
+        let (ran, _) = run_with_answer(&dir, &answer, &["--format", &format]);
+        let text = ran.stdout + &ran.stderr;
+        assert_eq!(ran.exit, Exit::Findings, "{text}");
+        assert!(
+            text.contains("injected") && !text.contains('\u{1b}'),
+            "{text}"
+        );
+        let mut lines = text.lines().map(str::trim_start);
+        assert!(!lines.any(|line| line.starts_with("::error::")), "{text}");
+        if ["html", "junit", "markdown"].contains(&format.as_str()) {
+            assert!(!text.replace("\\<", "").contains("<img"), "{text}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs kube-apiserver, etcd and kubectl"]
+fn asks_a_real_api_server_and_writes_nothing() {
+    let cluster = Cluster::start();
+    let api = "admissionregistration.k8s.io/v1";
+    let rule = json!({"apiGroups": ["core.gardener.cloud"], "apiVersions": ["*"], "operations": ["CREATE", "UPDATE"], "resources": ["shoots"]});
+    let validations = json!([
+        {"expression": "object.spec.purpose != 'production'", "message": "spec.purpose: no Seed for production", "reason": "Forbidden"},
+        {"expression": "object.spec.provider.workers.all(pool, pool.maximum < 10)", "message": "quota exceeded"},
+    ]);
+    let info = json!({"gardenerAPIServer": "version: v1.149.3\n"});
+    cluster.create(&[
+        definition("CloudProfile", "Cluster"),
+        definition("NamespacedCloudProfile", "Namespaced"),
+        definition("Shoot", "Namespaced"),
+        json!({"apiVersion": api, "kind": "ValidatingAdmissionPolicy", "metadata": {"name": "limits"}, "spec": {"matchConstraints": {"resourceRules": [rule]}, "validations": validations}}),
+        json!({"apiVersion": api, "kind": "ValidatingAdmissionPolicyBinding", "metadata": {"name": "limits"}, "spec": {"policyName": "limits", "validationActions": ["Deny"]}}),
+        json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "garden-shop"}}),
+        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "gardener-info", "namespace": "gardener-system-public"}, "data": info}),
+    ]);
+    cluster.create(&permissions());
+    let kinds = "cloudprofiles,namespacedcloudprofiles,shoots";
+    cluster.wait_for(&["get", kinds]);
+    for object in [profile(&["small"]), shoot("web")] {
+        let apply = ["apply", "--server-side", "--validate=false", "--filename=-"];
+        cluster.kubectl(&apply, &object.to_string()).unwrap();
+    }
+    // A policy takes effect a moment after it is created.
+    let probe = web("/spec/purpose", "production").to_string();
+    let is_enforced = |_| {
+        std::thread::sleep(std::time::Duration::from_secs(1));
+        let result = cluster.kubectl(&["replace", "--dry-run=server", "--filename=-"], &probe);
+        result.is_err_and(|error| error.contains("no Seed"))
+    };
+    assert!((0..120).any(is_enforced));
+    let export = [
+        "get",
+        kinds,
+        "--all-namespaces",
+        "--output=json",
+        "--show-managed-fields",
+    ];
+    let before = cluster.kubectl(&export, "").unwrap();
+
+    let run = |edits: &[(&str, Value)], flags: &[&str]| {
+        cluster.run(&branch(edits), &[&CHECK[..], flags].concat())
+    };
+    let valid = [
+        ("profile.yaml", profile(&["small", "big"])),
+        ("web.yaml", web("/spec/purpose", "development")),
+        ("api.yaml", shoot("api")),
+    ];
+    let invalid = [
+        ("web.yaml", web("/spec/provider/workers/0/maximum", 10)),
+        (
+            "api.yaml",
+            edit(shoot("api"), "/spec/purpose", "production"),
+        ),
+    ];
+    for mode in ["client", "server", "flux", "replace"] {
+        let ran = run(&valid, &["--apply-mode", mode]);
+        assert_eq!(ran.exit, Exit::Success, "{}{}", ran.stdout, ran.stderr);
+        for line in ["Server dry run: 3 accepted\n", "Gardener 1.149.3"] {
+            assert!(ran.stdout.contains(line), "{}", ran.stdout);
+        }
+        let ran = run(&invalid, &["--apply-mode", mode, "--format=json"]);
+        assert_eq!(ran.exit, Exit::Findings, "{}{}", ran.stdout, ran.stderr);
+        let report: Value = ran.stdout.parse().unwrap();
+        let findings = report["findings"].as_array().unwrap();
+        let errors: Vec<_> = findings
+            .iter()
+            .filter(|finding| finding["fails"] == true)
+            .collect();
+        assert_eq!(errors.len(), 2, "{errors:?}");
+        for ((name, object), (reason, field)) in invalid.iter().zip([
+            ("quota exceeded", "maximum"),
+            ("no Seed for production", "purpose"),
+        ]) {
+            let error = errors.iter().find(|error| error["file"] == *name).unwrap();
+            assert!(
+                error["message"].as_str().unwrap().ends_with(reason),
+                "{error}"
+            );
+            let text = cpcap::base::yaml::write(object).unwrap();
+            let line = text.lines().position(|line| line.contains(field)).unwrap();
+            assert_eq!(error["line"], line + 1, "{error}");
+        }
+    }
+
+    // The owner may only list objects, and may not read `gardener-info`.
+    for mode in ["client", "server"] {
+        let ran = run(&valid[1..2], &["--context=owner", "--apply-mode", mode]);
+        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
+        let start = "cpcap: --server-dry-run: you may not write Shoot garden-shop/web";
+        assert!(ran.stderr.starts_with(start), "{}", ran.stderr);
+    }
+    assert_eq!(cluster.kubectl(&export, "").unwrap(), before);
+}
