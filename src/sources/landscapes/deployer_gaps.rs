@@ -1,8 +1,7 @@
-//! Finds the Flux, Argo CD and helmfile definitions whose effect on Gardener objects is unknown.
+//! Finds the definitions of deployers whose effect on Gardener objects is unknown.
 
 use crate::base::yaml::{self, YamlDocument};
-use crate::sources::landscapes::content::parse_documents;
-use crate::sources::landscapes::deployers::{Definition, list_parameters};
+use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
 use crate::sources::landscapes::inventory::{SourceInventory, has_file_in, values_files};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
@@ -35,6 +34,10 @@ impl ManifestLoader<'_> {
                 }
                 if !revision.is_head && !deployer.targets.is_empty() {
                     self.find_missing_target(deployer, &inventories[0], search);
+                }
+                let listed = &self.cache.listed_releases;
+                if listed.mirror(deployer, revision.is_head, &inventories[0]) {
+                    continue;
                 }
                 if !(is_read && deployer.kind.is_rendered() && !deployer.targets.is_empty()) {
                     self.add_deployer_gaps(deployer, (revision, inventory), other, search);
@@ -97,42 +100,6 @@ impl ManifestLoader<'_> {
         }
     }
 
-    /// A file that a landscape passes to Helm can also set the parameters of an ApplicationSet.
-    fn find_changed_parameters(
-        &mut self,
-        deployer: &Definition,
-        files: &[&str],
-        search: GapSearch<'_>,
-    ) {
-        let (Some(base), parameters) = (self.base, list_parameters(deployer)) else {
-            return;
-        };
-        for file in files.iter().filter(|_| !parameters.is_empty()) {
-            if !self.cache.values_paths.contains(*file)
-                || !self.is_changed(file)
-                || self.is_excluded(file)
-            {
-                continue;
-            }
-            let read = |tree: &FileTree| parse_documents(&tree.read_lossy(file)).pop();
-            let Some((old, new)) = read(base).zip(read(self.head)) else {
-                continue;
-            };
-            if let Some(pointer) = parameters
-                .iter()
-                .find(|key| old.pointer(key) != new.pointer(key))
-            {
-                let problem = format!(
-                    "changes the parameter `{}` of {}, which was not rendered",
-                    pointer[1..].replace('/', "."),
-                    deployer.describe()
-                );
-                let help = "check what the generated Application deploys, and to which namespace";
-                self.add_gap(file, &problem, help, search.selects(file));
-            }
-        }
-    }
-
     fn add_deployer_gaps(
         &mut self,
         deployer: &Definition,
@@ -167,7 +134,9 @@ impl ManifestLoader<'_> {
                         && counterpart.settings == deployer.settings
                 }),
             }
-        }) && self.is_changed(&deployer.file);
+        });
+        let mut files = std::iter::once(&deployer.file).chain(&deployer.source_files);
+        let is_changed = is_changed && files.any(|file| self.is_changed(file));
         if is_changed || modifies && is_head {
             let problem = match deployer.targets.first() {
                 Some(target) => format!(
@@ -182,7 +151,6 @@ impl ManifestLoader<'_> {
             self.add_gap(&deployer.file, &problem, &help, is_blocking);
         }
         let mut files = values_files(tree, deployer);
-        self.find_changed_parameters(deployer, &files, search);
         files.retain(|file| {
             !self.cache.values_paths.contains(*file) && search.mode != LoadMode::Selected
         });
@@ -210,7 +178,8 @@ fn format_help(
             .to_owned();
     };
     let path = search.config_path(tree, target);
-    let directory = split_path(&deployer.file).0;
+    let chart = inventory.find_chart(&deployer.file);
+    let directory = chart.unwrap_or(split_path(&deployer.file).0);
     let entry = if is_within(target, directory) {
         &deployer.file
     } else {

@@ -7,10 +7,12 @@ use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
 use crate::sources::landscapes::deployers::Deployer;
 use crate::sources::landscapes::error::SourceError;
+use crate::sources::landscapes::installations::{RootOutput, find_separate_roots};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision};
+use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::landscapes::walk::DeployerWalk;
 use crate::sources::repository::{FileTree, is_within, split_path};
 
@@ -43,11 +45,33 @@ pub(super) fn find_roots(
     for definition in &definitions {
         let targets = definition.targets.iter();
         for target in targets.filter(|target| !inventory.chart_directories.contains(*target)) {
-            let inputs = inventory.list_inputs(tree, target);
+            let mut inputs = inventory.list_inputs(tree, target);
+            if definition.shallow_targets.contains(target) {
+                inputs.retain(|file| split_path(file).0 == target);
+            }
             if inputs.contains(&definition.file.as_str()) {
                 roots.extend([whole(target, definition.kind.deployer())]);
             }
             deployed.extend(inputs);
+        }
+    }
+    // A chart that nothing installs has only one meaning if it has no other values.
+    for definition in inventory
+        .deployers
+        .iter()
+        .filter(|found| found.kind.deployer().has_destinations())
+    {
+        if let Some(chart) = inventory.find_chart(&definition.file)
+            && definition
+                .values_files
+                .iter()
+                .all(|file| split_path(file) == (chart, "values.yaml"))
+            && !inventory.deployers.iter().any(|other| {
+                inventory.find_chart(&other.file) != Some(chart)
+                    && other.targets.iter().any(|target| target == chart)
+            })
+        {
+            roots.extend([whole(chart, definition.kind.deployer())]);
         }
     }
     let mut files: BTreeMap<&String, &'static dyn Deployer> = definitions
@@ -82,18 +106,6 @@ pub(super) fn find_roots(
     roots
 }
 
-/// Derives a landscape name from the name of a file or directory.
-pub(super) fn landscape_name(text: &str) -> String {
-    let name = text.replace(
-        |character: char| !character.is_ascii_alphanumeric() && character != '_',
-        "-",
-    );
-    match name.trim_matches(['-', '_']) {
-        "" => "default".to_owned(),
-        name => name.to_owned(),
-    }
-}
-
 impl ManifestLoader<'_> {
     /// Follows the deployers, builds each kustomization that no other includes, and reads the other files.
     ///
@@ -106,6 +118,8 @@ impl ManifestLoader<'_> {
         let revisions = self.revisions();
         let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
         let mut deployer_paths = [BTreeSet::new(), BTreeSet::new()];
+        let mut outputs = Vec::new();
+        self.cache.is_discovering = true;
         for (side, &revision) in revisions.iter().enumerate() {
             for (root, DeployerRoot { deployer, entries }) in
                 find_roots(revision.tree, &self.inventory(revision, ""))
@@ -116,18 +130,34 @@ impl ManifestLoader<'_> {
                 {
                     self.cache.landscape = landscape_name(split_path(&root).1);
                     let walked = DeployerWalk::load(self, revision, deployer, &entries, None);
-                    for (landscape, loaded) in walked.0 {
+                    for (destination, loaded) in walked.0 {
                         deployer_paths[side].extend(loaded.deployer_paths.iter().cloned());
-                        let key = landscape.map_or_else(
-                            || root.clone(),
-                            |name| format!("{DESTINATION}{}", landscape_name(&name)),
-                        );
-                        roots.entry(key).or_default()[side].extend(&loaded);
+                        outputs.push(RootOutput {
+                            root: root.clone(),
+                            destination,
+                            is_head: revision.is_head,
+                            loaded,
+                        });
                     }
                 }
             }
         }
         self.cache.landscape.clear();
+        let separate = find_separate_roots(&outputs);
+        for RootOutput {
+            root,
+            destination,
+            is_head,
+            loaded,
+        } in outputs
+        {
+            let key = match destination.as_deref().map(landscape_name) {
+                Some(name) if separate.contains(&root) => format!("{DESTINATION}{root}-{name}"),
+                Some(name) => format!("{DESTINATION}{name}"),
+                None => root,
+            };
+            roots.entry(key).or_default()[usize::from(!is_head)].extend(&loaded);
+        }
         self.pair_renamed_roots(&mut roots);
         let mut shared = [LoadedSources::default(), LoadedSources::default()];
         for (side, &revision) in revisions.iter().enumerate() {

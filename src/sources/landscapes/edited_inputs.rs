@@ -51,6 +51,7 @@ impl ManifestLoader<'_> {
         };
         let is_flux_input = inventory.deployers.iter().any(|deployer| {
             deployer.file == path
+                || deployer.source_files.iter().any(|file| file == path)
                 || inventory
                     .value_object_files(deployer)
                     .any(|file| file == path)

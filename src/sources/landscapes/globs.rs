@@ -99,6 +99,14 @@ impl ManifestLoader<'_> {
             ManifestSource::Flux(path) => {
                 convert(path, PatternTarget::Manifests, ManifestSource::Flux)
             }
+            ManifestSource::ArgoCd { path, destination } => {
+                let to_source = |path| ManifestSource::ArgoCd {
+                    path,
+                    destination: destination.clone(),
+                };
+                let paths = expand(path, PatternTarget::Manifests);
+                paths.map(|paths| paths.into_iter().map(to_source).collect())
+            }
             ManifestSource::Kustomize(path) => convert(
                 path,
                 PatternTarget::Kustomization,

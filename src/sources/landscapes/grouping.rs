@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use crate::base::config::file::ManifestSource;
 use crate::base::model::object::ObjectKind;
 use crate::sources::landscapes::content::ObjectIdentity;
-use crate::sources::landscapes::discovery::landscape_name;
 use crate::sources::landscapes::globs::with_values_file;
 use crate::sources::landscapes::loader::ManifestLoader;
+use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::repository::{is_pattern, split_path};
 
 /// The name of a landscape that is made of unrelated directories.
@@ -50,7 +50,7 @@ fn own_path(source: &ManifestSource) -> Option<&str> {
     match source {
         ManifestSource::Path(path) | ManifestSource::Kustomize(path) => Some(path),
         ManifestSource::Helm(release) => Some(release.values.last().unwrap_or(&release.chart)),
-        ManifestSource::Flux(_) => None,
+        ManifestSource::Flux(_) | ManifestSource::ArgoCd { .. } => None,
     }
 }
 
@@ -64,7 +64,7 @@ fn with_own_path(source: &ManifestSource, path: String) -> Option<ManifestSource
             release.values.len().checked_sub(1)?,
             path,
         )),
-        ManifestSource::Flux(_) => None,
+        ManifestSource::Flux(_) | ManifestSource::ArgoCd { .. } => None,
     }
 }
 

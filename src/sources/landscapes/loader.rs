@@ -23,6 +23,7 @@ use crate::sources::inputs;
 use crate::sources::landscapes::content::contains_gardener_objects;
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::inventory::SourceInventory;
+use crate::sources::landscapes::mirrors::ListedReleases;
 use crate::sources::landscapes::outline::DocumentOutline;
 use crate::sources::landscapes::probe_monitor::ProbeMonitor;
 use crate::sources::landscapes::render::{RenderJob, RenderOptions, Renderer};
@@ -153,6 +154,9 @@ pub(super) struct LoaderCache {
     pub consumers: HashMap<String, String>,
     /// The changed paths whose effect is unknown, with the reason.
     pub unchecked: HashMap<String, String>,
+    /// The clusters that the configured sources deploy to.
+    pub destinations: BTreeMap<String, DestinationUse>,
+    pub listed_releases: ListedReleases,
     pub failures: Vec<SourceFailure>,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,
@@ -163,6 +167,8 @@ pub(super) struct LoaderCache {
     pub base_outputs: HashSet<OutputKey>,
     /// Set while an edit is being probed.
     pub probe: Option<ProbeMonitor>,
+    /// Whether each destination is a landscape, because none are configured.
+    pub is_discovering: bool,
     /// The name of the landscape that is being loaded.
     pub landscape: String,
     gaps: Vec<InputGap>,
@@ -184,6 +190,17 @@ impl LoaderCache {
     pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {
         self.files.retain(|(_, path), _| !is_outdated(path));
     }
+}
+
+/// A destination with Gardener objects, as the configured sources have met it.
+#[derive(Default)]
+pub(super) struct DestinationUse {
+    /// A file that defines one of its Applications.
+    pub file: String,
+    pub is_selected: bool,
+    /// The texts of its manifests.
+    pub old: BTreeSet<String>,
+    pub new: BTreeSet<String>,
 }
 
 /// Identifies the output of a job in any revision.

@@ -15,11 +15,12 @@ use crate::host::Io;
 use crate::sources::landscapes::content::{
     ObjectIdentity, object_identities, parse_documents, string_at,
 };
-use crate::sources::landscapes::discovery::{DeployerRoot, find_roots, landscape_name};
+use crate::sources::landscapes::discovery::{DeployerRoot, find_roots};
 use crate::sources::landscapes::grouping::{ProposedLandscape, group_landscapes, list_names};
 use crate::sources::landscapes::helm::GardenerChart;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
+use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::landscapes::render::RenderOptions;
 use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
 
@@ -82,7 +83,12 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
-    for (root, DeployerRoot { deployer, entries }) in find_roots(&tree, &inventory) {
+    for (name, source) in proposer.loader.propose_applications() {
+        proposer.try_source(&name, source);
+    }
+    let mut roots = find_roots(&tree, &inventory);
+    roots.retain(|_, root| !root.deployer.has_destinations());
+    for (root, DeployerRoot { deployer, entries }) in roots {
         let name = landscape_name(split_path(&root).1);
         // Flux applies a whole directory, so name single files only if it has other sources too.
         let is_cluster = !root.is_empty()
@@ -417,6 +423,14 @@ pub(super) fn format_source(source: &ManifestSource) -> String {
         ManifestSource::Path(path) => format!("path: {}", quote_path(path)),
         ManifestSource::Kustomize(path) => format!("kustomize: {}", quote_path(path)),
         ManifestSource::Flux(path) => format!("flux: {}", quote_path(path)),
+        ManifestSource::ArgoCd { path, destination } => match destination {
+            Some(name) => format!(
+                "argo-cd: {{path: {}, destination: {}}}",
+                quote_path(path),
+                quote_path(name)
+            ),
+            None => format!("argo-cd: {}", quote_path(path)),
+        },
         ManifestSource::Helm(release) if release.values.is_empty() => {
             format!("helm: {{chart: {}}}", quote_path(&release.chart))
         }

@@ -57,6 +57,8 @@ pub(crate) enum Renderer {
     #[default]
     Kustomize,
     Helm,
+    /// Passes one file through, so that its objects can be modified and traced back to it.
+    Copy,
 }
 
 /// Identifies a Helm release within a landscape, whichever source leads to it.
@@ -191,6 +193,15 @@ impl RenderJob {
         }
     }
 
+    /// Reads a manifest whose objects are put into `namespace` unless they have one.
+    pub(crate) fn copy(file: &str, namespace: &str) -> Self {
+        Self {
+            inputs: vec![RenderInput::in_place(file)],
+            namespace: Some(namespace.to_owned()),
+            ..Self::new(Renderer::Copy, file)
+        }
+    }
+
     /// Renders `release`, whose paths are relative to `directory`.
     pub(crate) fn helm(tree: &FileTree, directory: &str, release: &HelmRelease) -> Self {
         let mut job = Self::new(Renderer::Helm, "");
@@ -263,6 +274,17 @@ impl RenderJob {
         self.generated.insert(path, text);
     }
 
+    pub(crate) fn set_string(&mut self, path: &str, value: &str) {
+        self.flags.push(format!("--set-string={path}={value}"));
+    }
+
+    /// `path` must have no `,` or `=`, which would make Helm read another file.
+    pub(crate) fn set_file(&mut self, path: &str, contents: String) {
+        let file = format!(".cpcap-value-{}", self.generated.len());
+        self.flags.push(format!("--set-file={path}=./{file}"));
+        self.generated.insert(file, contents);
+    }
+
     pub(crate) fn set_value(&mut self, path: &str, value: &str) {
         self.flags.push(format!("--set={path}={value}"));
     }
@@ -306,6 +328,9 @@ impl RenderJob {
         options: &RenderOptions,
     ) -> Result<String, RenderError> {
         self.problem.take().map_or(Ok(()), Err)?;
+        if self.renderer == Renderer::Copy {
+            return Ok(tree.read_lossy(&self.target));
+        }
         let mut output = self.invoke(tree, options);
         // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
         if let Err(RenderError::Renderer(_, ProcessError::Failed(message))) = &output
@@ -389,7 +414,7 @@ impl RenderJob {
         };
         let output = match self.renderer {
             Renderer::Helm => invoke("helm", "template"),
-            Renderer::Kustomize => match invoke("kustomize", "build") {
+            Renderer::Kustomize | Renderer::Copy => match invoke("kustomize", "build") {
                 missing @ Err((_, ProcessError::NotInstalled)) => {
                     match invoke("kubectl", "kustomize") {
                         Err((_, ProcessError::NotInstalled)) => missing,
@@ -441,7 +466,7 @@ impl RenderJob {
                         || path.ends_with(CHART_FILE)
                         || path.split('/').any(|part| part == "templates")
                 }
-                Renderer::Kustomize => {
+                Renderer::Kustomize | Renderer::Copy => {
                     is_manifest_name(path)
                         && (text.contains("kind") || *path == self.entry_file)
                         && !may_hold_secrets(&text)
@@ -455,11 +480,10 @@ impl RenderJob {
                 lines.for_each(|line| words.add_file(line));
             }
         }
-        for assignment in self
-            .flags
-            .iter()
-            .filter_map(|flag| flag.strip_prefix("--set="))
-        {
+        for assignment in self.flags.iter().filter_map(|flag| {
+            flag.strip_prefix("--set=")
+                .or(flag.strip_prefix("--set-string="))
+        }) {
             words.add_file(assignment);
         }
         for input in &self.inputs {

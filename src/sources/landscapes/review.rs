@@ -67,11 +67,17 @@ impl ManifestLoader<'_> {
             || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
         {
             checked("configures the check")
-        } else if let Some(target) = cache.consumers.get(path) {
+        } else if let Some(target) = cache
+            .consumers
+            .get(path)
+            .filter(|target| *target != path || !has_objects)
+        {
             checked(&format!("is an input of `{}`", self.display_name(target)))
         } else if cache.flux_paths.contains(path) && is_needed && !has_objects {
-            checked("is an input of Flux")
-        } else if cache.loaded_paths.contains(path) && has_objects {
+            checked("is an input of a deployer")
+        } else if (cache.loaded_paths.contains(path) || cache.consumers.contains_key(path))
+            && has_objects
+        {
             checked("contains Gardener objects")
         } else if self.is_excluded(path) {
             unrelated("is excluded, or is named on the command line")

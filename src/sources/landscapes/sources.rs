@@ -1,15 +1,17 @@
 //! Loads the sources that the `landscapes` section lists.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::sort::StableSort as _;
 use crate::sources::landscapes::deployers::find_configured;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{
     LandscapeManifests, ManifestLoader, Revision, UNRENDERED,
 };
+use crate::sources::landscapes::mirrors::is_redundant;
 use crate::sources::landscapes::render::{RenderJob, resolve_path};
 use crate::sources::landscapes::rendered::link_rendered_revisions;
 use crate::sources::landscapes::variables::Variables;
@@ -30,9 +32,31 @@ impl ManifestLoader<'_> {
         let mut loaded = LoadedSources::default();
         let mut variables = Variables::default();
         variables.extend(landscape.variables.as_deref().unwrap_or_default());
-        for source in &self.expand_sources(revision, directory, &landscape.sources) {
+        let mut sources = self.expand_sources(revision, directory, &landscape.sources);
+        // The other sources may list what an Application deploys, which must not count twice.
+        sources.stable_sort_by_key(|source| !matches!(source, ManifestSource::ArgoCd { .. }));
+        let mut deployed = BTreeSet::new();
+        for source in &sources {
+            if is_redundant(source, directory, revision.tree, &deployed) {
+                continue;
+            }
             let manifests = match source {
+                ManifestSource::ArgoCd { path, destination } => {
+                    let path = self.find_source(revision, directory, path);
+                    if let Some((path, deployer)) = path.zip(find_configured(source)) {
+                        let (selected, variables) =
+                            (destination.as_deref(), landscape.variables.as_deref());
+                        let walked =
+                            self.load_applications(revision, deployer, &path, selected, variables);
+                        deployed.extend(walked.deployer_paths.iter().cloned());
+                        loaded.extend(&walked);
+                    }
+                    continue;
+                }
                 ManifestSource::Helm(release) => {
+                    self.cache
+                        .listed_releases
+                        .add(revision.is_head, directory, release);
                     let job = self.helm_job(revision, directory, release, is_adoption);
                     let release = job.release_id();
                     let manifests = self.render(revision, job);
@@ -60,7 +84,13 @@ impl ManifestLoader<'_> {
                         self.render_kustomization(revision, &path)
                     } else {
                         let inventory = self.inventory(revision, &path);
-                        let mut manifests = self.load_plain(revision, &path, &inventory.fragments);
+                        let skipped = inventory
+                            .fragments
+                            .iter()
+                            .chain(&deployed)
+                            .cloned()
+                            .collect();
+                        let mut manifests = self.load_plain(revision, &path, &skipped);
                         // A file that is named is read whatever it contains.
                         if !revision.tree.contains(&path) {
                             manifests.extend(self.load_templates(

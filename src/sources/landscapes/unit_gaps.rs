@@ -6,7 +6,8 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::deployment::ApplyMode;
+use crate::base::deployment::{ApplyMode, OwnedObjectKey};
+use crate::base::source::Source;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, RevisionUnits, UnitId};
 use crate::sources::landscapes::content::{
     contains_gardener_objects, is_documentation, parse_documents,
@@ -115,16 +116,40 @@ impl ManifestLoader<'_> {
                 return self.add_note(&gap.file, UNRENDERED, message, &gap.help);
             }
             GapScope::Objects => is_edited && has_objects(unit) || changes_objects(),
+            GapScope::Member(key) => {
+                is_head
+                    && self.base.is_some()
+                    && other.is_none_or(|other| {
+                        is_edited || self.find_member(unit, key) != self.find_member(other, key)
+                    })
+            }
+            GapScope::Cause => is_edited && is_head,
             GapScope::Edit => is_edited && has_objects(unit) && other.is_some_and(has_objects),
             GapScope::Addition => is_edited && is_head && has_objects(unit),
             GapScope::Cached(paths) => {
                 other.is_some() && !is_edited && self.has_edits_in(paths) && changes_objects()
             }
-            GapScope::Unrendered(paths) => is_edited && is_head || self.has_edits_in(paths),
+            GapScope::Unrendered(paths) => {
+                let is_added_or_removed = other.is_none() && self.base.is_some();
+                is_edited && is_head || is_added_or_removed || self.has_edits_in(paths)
+            }
         };
         if is_blocking || matches!(gap.scope, GapScope::Unrendered(_)) {
             self.add_gap(&gap.file, &gap.problem, &gap.help, is_blocking);
         }
+    }
+
+    fn find_member(&self, unit: &LoadedUnit, key: &OwnedObjectKey) -> Option<Value> {
+        let sources = unit
+            .manifests
+            .iter()
+            .map(|input| self.sources.get(input.file));
+        let texts = sources
+            .map(Source::text)
+            .filter(|text| text.contains(&key.name));
+        texts
+            .flat_map(parse_documents)
+            .find(|object| object["kind"] == key.kind && object["metadata"]["name"] == key.name)
     }
 
     fn has_edits_in(&self, paths: &[String]) -> bool {

@@ -126,7 +126,8 @@ impl ManifestLoader<'_> {
             path: file.to_owned(),
             reason: format!("{} reads {other}", definition.describe()),
         };
-        files.map(describe).collect()
+        let is_read = |file: &&str| unit.definitions.iter().any(|own| own == file);
+        files.filter(|file| !is_read(file)).map(describe).collect()
     }
 
     pub(crate) fn load_parts(

@@ -1,11 +1,13 @@
 //! Renders deployment units, and follows the deployer objects in their output.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::path::Path;
 use std::rc::Rc;
 
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::config::file::HelmRelease;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::Place;
 use crate::base::source::units::{ApplyUnit, UnitMember};
@@ -18,6 +20,7 @@ use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::landscapes::outline::DocumentOutline;
 use crate::sources::landscapes::render::RenderJob;
 use crate::sources::landscapes::unit_loading::{UnitOutput, list_secret_gaps};
@@ -83,6 +86,8 @@ pub(super) struct DeployerWalk<'w, 'a> {
     pending: Vec<PendingObject>,
     seen: HashSet<PendingId>,
     objects: ObjectStore,
+    /// The objects with a destination that were followed.
+    followed: ObjectStore,
     /// The landscape of the unit that is being loaded.
     landscape: Option<String>,
     result: WalkResult,
@@ -107,6 +112,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             pending: Vec::new(),
             seen: HashSet::new(),
             objects: ObjectStore::default(),
+            followed: ObjectStore::default(),
             landscape: None,
             result: WalkResult::default(),
         };
@@ -179,7 +185,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     /// Returns whether the targets of an object have the file of something that is still missing.
     fn supplies(&self, pending: &PendingObject, waiting: &[PendingObject]) -> bool {
-        let target = &pending.definition.targets[0];
+        let Some(target) = pending.definition.targets.first() else {
+            return false;
+        };
         let inputs = self.inventory.list_inputs(self.revision.tree, target);
         let mut files = waiting.iter().flat_map(|other| {
             let values = self.inventory.value_object_files(&other.definition);
@@ -244,8 +252,11 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let (tree, inventory) = (self.revision.tree, self.inventory);
         let mut variables = Variables::default();
         variables.extend(self.configured.unwrap_or_default());
+        let is_chart = inventory.chart_directories.contains(entry)
+            && !inventory.kustomizations.contains_key(entry);
         let (files, directories) = match inventory.kustomizations.contains_key(entry) {
             _ if tree.contains(entry) => (vec![entry], BTreeSet::new()),
+            false if is_chart => (Vec::new(), BTreeSet::new()),
             true => (Vec::new(), BTreeSet::from([entry])),
             false => inventory.generated_resources(tree, entry),
         };
@@ -263,6 +274,15 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 &self.loader.options,
             );
             parts.push(PartContent::Job(Box::new(job)));
+        }
+        if is_chart {
+            let release = HelmRelease {
+                chart: entry.to_owned(),
+                ..HelmRelease::default()
+            };
+            parts.push(PartContent::Job(Box::new(RenderJob::helm(
+                tree, "", &release,
+            ))));
         }
         let parts = parts.into_iter().map(|content| UnitPart {
             revision: SourceRevision::Current,
@@ -300,7 +320,13 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             children: Vec::new(),
         }));
         // The Kustomization of `flux bootstrap` applies the directory itself, with its own patches.
-        let is_bootstrap = |pending: &PendingObject| pending.definition.targets[0] == entry;
+        let is_bootstrap = |pending: &PendingObject| {
+            pending
+                .definition
+                .targets
+                .iter()
+                .any(|target| target == entry)
+        };
         if self.pending[start..].iter().any(is_bootstrap) {
             for pending in self.pending.split_off(start) {
                 match is_bootstrap(&pending) {
@@ -315,7 +341,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     }
 
     fn deploy(&mut self, pending: &PendingObject) {
-        let (loader, inventory) = (&*self.loader, self.inventory);
+        let (loader, inventory, tree) = (&*self.loader, self.inventory, self.revision.tree);
         let context = UnitContext {
             source: SourceContext {
                 tree: self.revision.tree,
@@ -326,12 +352,69 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             options: &loader.options,
             variables: self.configured,
             is_needed: &|path| inventory.is_needed(path),
+            is_relevant: &|definition| inventory.is_relevant_deployer(tree, definition),
             is_excluded: &|path| loader.is_excluded(path),
         };
         let deployer = pending.definition.kind.deployer();
-        for unit in deployer.translate(&pending.object, &pending.definition, &context) {
+        let units = deployer.translate(&pending.object, &pending.definition, &context);
+        let (root, origins) = (loader.cache.landscape.clone(), self.list_origins(pending));
+        for mut unit in units {
             self.landscape = unit.landscape.clone().or_else(|| pending.landscape.clone());
+            if let Some(name) = self
+                .landscape
+                .as_ref()
+                .filter(|_| self.loader.cache.is_discovering)
+            {
+                self.loader.cache.landscape = landscape_name(name);
+            }
+            unit.definitions.extend_from_slice(&origins);
             self.load_unit(unit, pending);
+            self.loader.cache.landscape.clone_from(&root);
+        }
+    }
+
+    /// Lists the values files and patches that a rendered object with a destination comes from.
+    fn list_origins(&self, pending: &PendingObject) -> Vec<String> {
+        let (sources, head) = (&self.loader.sources, self.loader.head);
+        let files = sources.get(pending.place.file).rendered_from();
+        let files = files.filter(|_| pending.definition.kind.deployer().has_destinations());
+        let paths = files
+            .into_iter()
+            .flatten()
+            .map(|file| sources.get(*file).path());
+        let mut paths: Vec<String> = paths
+            .filter_map(|path| head.relative_path(Path::new(path)))
+            .collect();
+        paths.retain(|path| {
+            self.inventory.fragments.contains(path) || self.loader.cache.values_paths.contains(path)
+        });
+        paths
+    }
+
+    /// Of two objects with one name, the cluster keeps whichever was applied last.
+    fn report_namesake(&mut self, pending: &PendingObject) {
+        let (definition, reference) = (&pending.definition, ObjectReference::to(&pending.object));
+        let Some(first) = self.followed.find(&reference) else {
+            let files = vec![definition.file.clone()];
+            return self.followed.insert(pending.object.clone(), files);
+        };
+        let mut files = [&definition.file, &first.files[0]];
+        if !self.loader.has_changed_data(files[0]) {
+            files.reverse();
+        }
+        let [file, other] = files;
+        if self.revision.is_head && file != other && first.object["spec"] != pending.object["spec"]
+        {
+            let (name, is_changed) = (
+                self.loader.display_name(other),
+                self.loader.has_changed_data(file),
+            );
+            let problem = format!(
+                "has {}, which {name} defines differently",
+                definition.describe()
+            );
+            self.loader
+                .add_gap(file, &problem, "rename one of them", is_changed);
         }
     }
 
@@ -349,6 +432,11 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             manifests,
             children,
         } = self.collect(output.manifests, &inputs);
+        let mut outlines = manifests
+            .iter()
+            .map(|manifest| self.loader.outline(*manifest));
+        unit.apply.prunes &=
+            unit.policy.prunes_everything() || outlines.any(|found| !found.is_empty());
         for manifest in &manifests {
             let text = self.loader.sources.get(manifest.file).text();
             let secrets = output.withheld.get(&manifest.file).filter(|_| {
@@ -365,6 +453,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 if let Some(key) = document.gardener_key() {
                     let mut member = UnitMember::new(key);
                     unit.policy.describe_member(&document.object, &mut member);
+                    let gap = unit.policy.find_member_gap(&document.object, &member.key);
+                    unit.gaps.extend(gap);
                     unit.apply.members.push(member);
                 }
             }
@@ -458,7 +548,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             objects: &inventory.sources,
         });
         let targets = &definition.targets;
-        if targets.is_empty()
+        let has_destinations = definition.kind.deployer().has_destinations();
+        // The search for gaps covers a remote source only if a file has its definition.
+        if targets.is_empty() && (file.is_some() || !has_destinations)
             || !targets.iter().any(|target| inventory.is_needed(target))
                 && !inventory.is_relevant_deployer(tree, &definition)
         {
@@ -485,6 +577,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             place,
             landscape,
         };
+        if has_destinations {
+            self.report_namesake(&pending);
+        }
         if self.seen.insert(pending.id()) {
             self.pending.push(pending);
         }

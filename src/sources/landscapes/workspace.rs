@@ -147,6 +147,7 @@ impl<'a> Workspace<'a> {
             for landscape in self.landscapes {
                 loaded.push(self.load_landscape(landscape)?);
             }
+            self.loader.find_unselected_destinations();
             self.find_gaps(LoadMode::Configured, &directory, &[]);
         }
         // A file outside the landscapes may hide a user in any of them.

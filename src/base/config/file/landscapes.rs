@@ -17,7 +17,7 @@ const LANDSCAPE_KEYS: [&str; 7] = [
     "feature-gates",
     "extra-fields",
 ];
-const SOURCE_KEYS: [&str; 4] = ["path", "kustomize", "helm", "flux"];
+const SOURCE_KEYS: [&str; 5] = ["path", "kustomize", "helm", "flux", "argo-cd"];
 const HELM_KEYS: [&str; 6] = [
     "chart",
     "values",
@@ -59,6 +59,14 @@ pub enum ManifestSource {
     Helm(HelmRelease),
     /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
     Flux(String),
+    /// The Argo CD Applications and ApplicationSets in a directory or file.
+    #[non_exhaustive]
+    ArgoCd {
+        /// Where they are defined.
+        path: String,
+        /// Selects those with this `destination.name` or `destination.server`.
+        destination: Option<String>,
+    },
 }
 
 /// The arguments of `helm template`.
@@ -125,8 +133,7 @@ impl ConfigParser<'_, '_> {
 
     fn manifest_source(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
         if self.tree.entries(item).count() != 1 {
-            let message =
-                "a source has exactly one of the keys `path`, `kustomize`, `helm` and `flux`";
+            let message = "a source has exactly one of the keys `path`, `kustomize`, `helm`, `flux` and `argo-cd`";
             self.problem(self.tree.span(item), field, message);
             return None;
         }
@@ -135,11 +142,33 @@ impl ConfigParser<'_, '_> {
         match key {
             "path" => self.string(node, &path, "a path").map(ManifestSource::Path),
             "flux" => self.string(node, &path, "a path").map(ManifestSource::Flux),
+            "argo-cd" => self.applications(node, &path),
             "kustomize" => self
                 .string(node, &path, "a directory")
                 .map(ManifestSource::Kustomize),
             _ => Some(ManifestSource::Helm(self.helm_release(node, &path))),
         }
+    }
+
+    fn applications(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
+        let (mut path, mut destination) = (None, None);
+        if self.tree.value(item) == NodeValue::Mapping {
+            for ConfigEntry { key, node, .. } in self.entries(item, field, &["path", "destination"])
+            {
+                let field = format!("{field}.{key}");
+                match key {
+                    "path" => path = self.string(node, &field, "a path"),
+                    _ => destination = self.string(node, &field, "a cluster's name or address"),
+                }
+            }
+            self.require(item, field, &["path"]);
+        } else {
+            path = self.string(item, field, "a path");
+        }
+        Some(ManifestSource::ArgoCd {
+            path: path?,
+            destination,
+        })
     }
 
     fn helm_release(&mut self, item: NodeId, field: &str) -> HelmRelease {

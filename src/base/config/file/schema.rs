@@ -118,6 +118,21 @@ enum SourceSchema {
     },
     /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
     Flux(String),
+    /// Argo CD Applications and ApplicationSets.
+    ArgoCd(ApplicationsSchema),
+}
+
+/// A directory or file with Argo CD Applications and ApplicationSets.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "Applications", untagged, deny_unknown_fields)]
+enum ApplicationsSchema {
+    Path(String),
+    Selected {
+        /// The directory or file.
+        path: String,
+        /// Selects the Applications with this `destination.name` or `destination.server`.
+        destination: Option<String>,
+    },
 }
 
 /// Decides which risks to existing Shoots fail `cpcap check`.

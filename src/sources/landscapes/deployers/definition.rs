@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::config::file::HelmRelease;
 use crate::sources::landscapes::content::{
     has_gardener_name, has_gardener_values, names_gardener_kind,
 };
@@ -25,11 +26,15 @@ pub(crate) struct Definition {
     pub name: String,
     /// The directories and charts that it deploys, if they are in this repository.
     pub targets: Vec<String>,
+    /// The targets whose subdirectories it does not read.
+    pub shallow_targets: Vec<String>,
+    /// The `helm` sources that would render its charts alike.
+    pub releases: Vec<HelmRelease>,
     /// The names and addresses of what it deploys, if that is elsewhere.
     pub remotes: Vec<String>,
     /// The source object that `targets` are relative to.
     pub source: Option<ObjectReference>,
-    /// The files that define its source objects.
+    /// The files that define its source objects or parameters.
     pub source_files: Vec<String>,
     /// Globs for the values files that it reads.
     pub values_files: Vec<String>,
@@ -50,6 +55,8 @@ impl Definition {
             file: file.to_owned(),
             name: name.to_owned(),
             targets: Vec::new(),
+            shallow_targets: Vec::new(),
+            releases: Vec::new(),
             remotes: Vec::new(),
             source: None,
             source_files: Vec::new(),

@@ -59,6 +59,12 @@ pub(crate) trait Deployer: Sync {
         false
     }
 
+    /// Returns whether its objects name the cluster that they deploy to. They then need no directory
+    /// per cluster, and are found wherever they are, even in a chart.
+    fn has_destinations(&self) -> bool {
+        false
+    }
+
     /// The mode for the objects that an entry has. `None` if the deployer is not rendered, and so does
     /// not implement the remaining methods.
     fn apply_mode(&self) -> Option<ApplyMode> {
@@ -110,6 +116,8 @@ pub(crate) struct UnitContext<'c> {
     pub variables: Option<&'c [(String, String)]>,
     /// Whether a file or directory may lead to Gardener objects, or to values for them.
     pub is_needed: &'c dyn Fn(&str) -> bool,
+    /// Whether a definition may lead to Gardener objects, even if its targets are elsewhere.
+    pub is_relevant: &'c dyn Fn(&Definition) -> bool,
     /// Whether the user has excluded a file.
     pub is_excluded: &'c dyn Fn(&str) -> bool,
 }

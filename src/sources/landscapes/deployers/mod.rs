@@ -19,7 +19,7 @@ use crate::base::config::file::ManifestSource;
 use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
 use crate::sources::repository::split_path;
 
-pub(crate) use argo::list_parameters;
+pub(crate) use argo::normalize_destination;
 pub(crate) use definition::{Definition, DeployerKind};
 pub(crate) use fields::remove_field;
 pub(crate) use interface::{Deployer, SourceContext, UnitContext};

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
+use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::units::{ApplyUnit, UnitMember};
 use crate::sources::landscapes::outline::DocumentOutline;
 use crate::sources::landscapes::render::RenderJob;
@@ -91,9 +92,19 @@ pub(crate) trait UnitPolicy {
     /// starts as one that is updated and pruned, in wave 0.
     fn describe_member(&self, object: &Value, member: &mut UnitMember);
 
+    /// Returns what is not modelled about how a Gardener object is applied.
+    fn find_member_gap(&self, _object: &Value, _key: &OwnedObjectKey) -> Option<UnitGap> {
+        None
+    }
+
     /// Returns the text of a manifest as the deployer sends it, if that differs.
     fn rewrite(&self, _text: &str) -> Option<String> {
         None
+    }
+
+    /// Returns whether the unit also prunes when it has no objects left.
+    fn prunes_everything(&self) -> bool {
+        true
     }
 
     /// Returns whether an object replaces an earlier one with the same identity.
@@ -124,6 +135,10 @@ pub(crate) struct UnitGap {
 pub(crate) enum GapScope {
     /// When the change edits the cause, or an object of the unit.
     Objects,
+    /// When the change adds the cause, or edits this object.
+    Member(OwnedObjectKey),
+    /// When the change edits the cause. The objects are read by other means.
+    Cause,
     /// When the change edits the cause in a unit that has objects.
     Edit,
     /// Like `Edit`, but not when the change removes the cause.

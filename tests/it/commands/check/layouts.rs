@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
+use serde_json::Value;
 
+use super::argo_cd::{PRUNE, application};
 use super::sources::{flux_kustomization, helm_release};
 use super::{commit, failures, failures_with, fixture};
 use crate::common::Dir;
@@ -25,6 +27,8 @@ enum Layout {
     Helm,
     /// `canary` gets its profile from a HelmRelease, and `live` from a patch in a Flux Kustomization.
     Flux,
+    /// Like `Flux`, with one destination for each landscape.
+    ArgoCd,
     /// Another tool has rendered the files of `Plain`, without git.
     Rendered,
 }
@@ -101,6 +105,26 @@ impl Layout {
                     write_chart(dir, profile),
                 );
             }
+            Self::ArgoCd => {
+                let source = if landscape == "canary" {
+                    let values = Value::from(write_chart(dir, profile));
+                    format!("path: chart, helm: {{values: {values}}}")
+                } else {
+                    dir.write("base/profile.yaml", fixture("profile.yaml"));
+                    dir.write("base/kustomization.yaml", "resources: [profile.yaml]\n");
+                    let patch = Value::from(profile);
+                    format!("path: base, kustomize: {{patches: [{{patch: {patch}}}]}}")
+                };
+                let projects = format!("path: {landscape}/projects");
+                let applications =
+                    [("profiles", source), ("projects", projects)].map(|(name, source)| {
+                        application(&format!("{landscape}-{name}"), &source, PRUNE)
+                    });
+                let text = applications
+                    .concat()
+                    .replace("{name: live,", &format!("{{name: {landscape},"));
+                dir.write(&format!("apps/{landscape}.yaml"), text);
+            }
             Self::Flux => {
                 let indent = |text: &str| text.replace('\n', "\n      ");
                 let source = if landscape == "canary" {
@@ -169,4 +193,5 @@ fn all_layouts_get_the_same_verdicts() {
     assert_eq!(Layout::Kustomize.check_changes(), plain);
     assert_eq!(Layout::Helm.check_changes(), plain);
     assert_eq!(Layout::Flux.check_changes(), plain);
+    assert_eq!(Layout::ArgoCd.check_changes(), plain);
 }

@@ -1,5 +1,6 @@
 //! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
 
+mod argo_cd;
 #[cfg(unix)]
 mod confinement;
 mod copies;

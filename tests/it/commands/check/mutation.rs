@@ -24,15 +24,21 @@ enum Deployment {
     Helm(&'static str, &'static str),
     /// A file with Flux objects and their ConfigMap.
     Flux(&'static str),
+    /// A file with Argo CD objects, and the only file that their generator matches.
+    ArgoCd(&'static str, &'static str),
 }
 
-use Deployment::{File, Flux, Helm, Kustomize};
+use Deployment::{ArgoCd, File, Flux, Helm, Kustomize};
 
-const LAYOUTS: [(&str, &[Deployment]); 4] = [
+const LAYOUTS: [(&str, &[Deployment]); 5] = [
     ("plain", &[File("profile.yaml"), File("web.yaml")]),
     ("kustomize", &[Kustomize("live")]),
     ("helm", &[File("profile.yaml"), Helm("chart", "live.yaml")]),
     ("flux", &[Flux("cluster/flux.yaml")]),
+    (
+        "argo-cd",
+        &[ArgoCd("argocd/garden.yaml", "clusters/api/config.yaml")],
+    ),
 ];
 
 const BRANCH: [&str; 2] = ["--base", "main"];
@@ -72,6 +78,14 @@ fn render(directory: &Path, deployment: &Deployment) -> Option<String> {
         File(path) => fs::read_to_string(directory.join(path)).ok(),
         Kustomize(path) => run(directory, "kustomize", &["build", path]),
         Helm(chart, values) => run(directory, "helm", &["template", chart, "-f", values]),
+        ArgoCd(path, parameters) => {
+            let read = |path| fs::read_to_string(directory.join(path)).ok();
+            let version = parse(&read(parameters)?)[0]["version"].to_string();
+            let text = read(path)?.replace("{{path.basename}}", "api");
+            let objects = parse(&text.replace("\"{{version}}\"", &version));
+            let outputs = objects.iter().map(|object| sync(directory, object));
+            Some(outputs.collect::<Option<Vec<_>>>()?.join("\n---\n"))
+        }
         Flux(path) => {
             let objects = parse(&fs::read_to_string(directory.join(path)).ok()?);
             let outputs = objects
@@ -111,6 +125,36 @@ fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<Stri
     };
     let variable = Regex::new(r"\$\{(\w+)(?::=([^}]*))?\}").unwrap();
     Some(variable.replace_all(&built, substitute).into_owned())
+}
+
+/// Renders the source of an Application or a filled ApplicationSet, as Argo CD does.
+fn sync(directory: &Path, object: &Value) -> Option<String> {
+    let spec = object
+        .pointer("/spec/template/spec")
+        .unwrap_or(&object["spec"]);
+    let (source, scratch) = (&spec["source"], Dir::new());
+    let Some(path) = source["path"].as_str() else {
+        return Some(String::new());
+    };
+    if let Some(parameter) = source.pointer("/helm/parameters/0") {
+        scratch.write("values.json", source["helm"]["valuesObject"].to_string());
+        let set = format!(
+            "--set={}={}",
+            parameter["name"].as_str()?,
+            parameter["value"].as_str()?
+        );
+        let chart = directory.join(path);
+        return run(
+            scratch.path(),
+            "helm",
+            &["template", chart.to_str()?, "-f", "values.json", &set],
+        );
+    }
+    scratch.write("built.yaml", run(directory, "kustomize", &["build", path])?);
+    let patches = &source["kustomize"]["patches"];
+    let kustomization = json!({"resources": ["built.yaml"], "patches": patches});
+    scratch.write("kustomization.yaml", kustomization.to_string());
+    run(scratch.path(), "kustomize", &["build", "."])
 }
 
 fn add_fields(path: &str, value: &Value, fields: &mut Fields) {

@@ -141,8 +141,8 @@ fn an_edit_to_the_variable_of_a_template_is_unknown() {
 #[ignore = "requires helm"]
 fn a_changed_parameter_of_an_application_set_is_unknown() {
     let set = "apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: shoots}\nspec:\n  \
-               generators: [{git: {files: [{path: clusters/*.yaml}]}}]\n  template:\n    spec:\n      \
-               source: {path: chart}\n      destination: {namespace: '{{ .cluster.project }}'}\n";
+               goTemplate: true\n  generators: [{git: {files: [{path: clusters/*.yaml}]}}]\n  template:\n    spec:\n      \
+               source: {path: chart}\n      destination: {namespace: '{{ .cluster.project | lower }}'}\n";
     let config = "landscapes: [{name: live, sources: [{path: garden}, {helm: {chart: chart, values: [clusters/web.yaml]}}]}]";
     let values = "cluster: {project: garden-shop}\nversion: 1.33.4\n";
     let dir = chart_repository(&[
@@ -154,7 +154,7 @@ fn a_changed_parameter_of_an_application_set_is_unknown() {
     assert_eq!(
         messages(&report, "input/not-rendered"),
         [
-            "clusters/web.yaml changes the parameter `cluster.project` of the Argo CD Application `shoots`, which was not rendered"
+            "set.yaml deploys `chart` with the Argo CD ApplicationSet `shoots`, which was not rendered"
         ]
     );
     let upgrade = check_edits(&dir, &[("clusters/web.yaml", "1.33.4", "1.34.1")]);

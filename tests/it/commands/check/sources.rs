@@ -82,7 +82,7 @@ fn landscape(sources: &str) -> String {
 }
 
 #[test]
-fn argo_and_helmfile_changes_are_unknown_only_if_they_reach_gardener_objects() {
+fn helmfile_and_remote_chart_changes_are_unknown_only_if_they_reach_gardener_objects() {
     let application = |name: &str, source: &str| {
         format!(
             "---\napiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {{name: {name}}}\nspec:\n  project: default\n  source: {source}\n"
@@ -90,16 +90,12 @@ fn argo_and_helmfile_changes_are_unknown_only_if_they_reach_gardener_objects() {
     };
     let applications = [
         application(
-            "web",
-            "{path: chart, helm: {valueFiles: [../env/web.yaml], parameters: [{name: a, value: inline-web}]}}",
-        ),
-        application(
             "cache",
             "{chart: redis, targetRevision: 1.0.0, helm: {valuesObject: {a: inline-cache}}}",
         ),
         application("profiles", "{chart: cloudprofiles, targetRevision: 2.0.0}"),
     ];
-    let helmfile = "releases:\n- {name: web, chart: ./chart, set: [{name: a, value: set-web}]}\n\
+    let helmfile = "releases:\n- {name: web, chart: ./chart, values: [env/web.yaml], set: [{name: a, value: set-web}]}\n\
                     - {name: cache, chart: stable/redis, values: [env/cache.yaml], set: [{name: a, value: set-cache}]}\n";
     let dir = chart_repository(&[
         ("garden/web.yaml", &shoot("1.33.4")),
@@ -117,7 +113,6 @@ fn argo_and_helmfile_changes_are_unknown_only_if_they_reach_gardener_objects() {
         ("env/cache.yaml", "size: 1\n"),
     ]);
     for edit in [
-        ("argo.yaml", "inline-web", "other"),
         ("argo.yaml", "2.0.0", "2.1.0"),
         ("helmfile.yaml", "set-web", "other"),
         ("helmfile.d/web.yaml.gotmpl", "name: a", "name: b"),

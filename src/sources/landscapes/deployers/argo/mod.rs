@@ -1,12 +1,32 @@
-//! Reads what Argo CD's Applications and ApplicationSets deploy.
+//! Translates Argo CD Applications and ApplicationSets into the work of Argo CD's controllers.
 
-use serde_json::{Value, json};
+mod application;
+mod definition;
+mod directory;
+mod fields;
+mod generators;
+mod helm;
+mod kustomize;
+mod patterns;
+mod repository;
+mod source;
+mod sync;
+mod template;
+mod translate;
+mod unknown;
 
-use crate::sources::landscapes::content::{kinds_in, list_at, string_at, strings_in};
+use serde_json::Value;
+
+use crate::base::config::file::ManifestSource;
+use crate::base::deployment::ApplyMode;
+use crate::sources::landscapes::content::kinds_in;
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
-use crate::sources::landscapes::deployers::fields::select_fields;
-use crate::sources::landscapes::deployers::interface::Deployer;
-use crate::sources::repository::join_path;
+use crate::sources::landscapes::deployers::fields::remove_field;
+use crate::sources::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
+use crate::sources::landscapes::deployers::unit::DeploymentUnit;
+
+use application::Application;
+pub(crate) use application::normalize_destination;
 
 const APPLICATION: DeployerKind = DeployerKind {
     group: Some("argoproj.io"),
@@ -15,8 +35,19 @@ const APPLICATION: DeployerKind = DeployerKind {
 };
 const APPLICATION_SET: DeployerKind = DeployerKind {
     name: "ApplicationSet",
+    label: "Argo CD ApplicationSet",
     ..APPLICATION
 };
+
+const RENDER_INPUTS: [&str; 7] = [
+    "/helm/fileParameters",
+    "/helm/parameters",
+    "/helm/valueFiles",
+    "/helm/values",
+    "/helm/valuesObject",
+    "/kustomize/components",
+    "/kustomize/patches",
+];
 
 pub(super) struct ArgoCd;
 
@@ -34,7 +65,7 @@ impl Deployer for ArgoCd {
     }
 
     fn read_object(&self, object: &Value, definition: &mut Definition) {
-        read_application(definition, &object["spec"]);
+        definition::read(object, definition);
     }
 
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
@@ -43,69 +74,63 @@ impl Deployer for ArgoCd {
             .find_map(find)
             .filter(|_| text.contains("argoproj.io/"))
     }
-}
 
-fn read_application(definition: &mut Definition, spec: &Value) {
-    let application = spec.pointer("/template/spec").unwrap_or(spec);
-    let sources = list_at(application, "/sources").iter();
-    let (mut overrides, mut settings) = (Vec::new(), Vec::new());
-    for source in sources.chain(application.get("source")) {
-        let path = string_at(source, "/path");
-        let is_pinned = string_at(source, "/targetRevision")
-            .trim_start_matches('v')
-            .starts_with(|first: char| first.is_ascii_digit());
-        // Every repository has the path `.`, but only others are pinned to a version.
-        if source["chart"].is_string() || is_pinned && join_path("", path) == Some(String::new()) {
-            let names = [string_at(source, "/chart"), string_at(source, "/repoURL")];
-            definition.remotes.extend(names.map(str::to_owned));
-        } else if path.starts_with("{{") {
-            for generated in strings_in(&spec["generators"]) {
-                if !generated.trim_matches(['.', '/']).is_empty() {
-                    definition.add_target("", generated);
+    fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {
+        definition::resolve(definition, context);
+    }
+
+    fn to_source(&self, path: String) -> Option<ManifestSource> {
+        Some(ManifestSource::ArgoCd {
+            path,
+            destination: None,
+        })
+    }
+
+    fn is_configured_by(&self, source: &ManifestSource) -> bool {
+        matches!(source, ManifestSource::ArgoCd { .. })
+    }
+
+    fn has_destinations(&self) -> bool {
+        true
+    }
+
+    fn apply_mode(&self) -> Option<ApplyMode> {
+        Some(ApplyMode::Client)
+    }
+
+    fn translate(
+        &self,
+        object: &Value,
+        definition: &Definition,
+        context: &UnitContext<'_>,
+    ) -> Vec<DeploymentUnit> {
+        let applications = Application::list(object, &context.source);
+        let translate = |application| translate::translate(application, definition, context);
+        applications.iter().filter_map(translate).collect()
+    }
+
+    fn remove_render_inputs(&self, object: &mut Value) {
+        let spec = match object["kind"] == APPLICATION_SET.name {
+            true => "/spec/template/spec",
+            false => "/spec",
+        };
+        let Some(Value::Object(spec)) = object.pointer_mut(spec) else {
+            return;
+        };
+        for (key, value) in spec {
+            let sources = match (key.as_str(), value) {
+                ("source", source) => std::slice::from_mut(source),
+                ("sources", Value::Array(sources)) => sources,
+                _ => continue,
+            };
+            for source in sources
+                .iter_mut()
+                .filter(|source| source["chart"].is_null())
+            {
+                for pointer in RENDER_INPUTS {
+                    remove_field(source, pointer);
                 }
             }
-        } else if source["path"].is_string() {
-            definition.add_target("", path);
         }
-        for file in strings_in(&source["helm"]["valueFiles"]) {
-            match file.split_once('/') {
-                Some((first, rest)) if first.is_empty() || first.starts_with('$') => {
-                    definition.add_values_file("", rest);
-                }
-                _ => definition.add_values_file(path, file),
-            }
-        }
-        let inline = ["values", "valuesObject", "parameters", "fileParameters"];
-        overrides.push(select_fields(&source["helm"], &inline));
-        overrides.push(select_fields(source, &["kustomize", "plugin"]));
-        settings.push(source);
     }
-    for generated in strings_in(&spec["generators"]) {
-        definition.add_values_file("", generated);
-    }
-    overrides.retain(|value| !value.is_null());
-    if !overrides.is_empty() {
-        definition.overrides = overrides.into();
-    }
-    definition.settings = json!([settings, application["destination"], spec["generators"]]);
-}
-
-/// Returns the parameters of an ApplicationSet's generators that decide what it deploys and
-/// where, as JSON pointers into a generator's file.
-pub(crate) fn list_parameters(definition: &Definition) -> Vec<String> {
-    let mut pointers = Vec::new();
-    if definition.kind != APPLICATION_SET {
-        return pointers;
-    }
-    for rest in strings_in(&definition.settings)
-        .iter()
-        .flat_map(|text| text.split("{{").skip(1))
-    {
-        let expression = rest.split_once("}}").map_or("", |(inside, _)| inside);
-        let paths = expression.split(|c: char| !c.is_alphanumeric() && !"_.-".contains(c));
-        let paths = paths.map(|path| path.trim_matches(['.', '-']));
-        let paths = paths.filter(|path| !path.is_empty());
-        pointers.extend(paths.map(|path| format!("/{}", path.replace('.', "/"))));
-    }
-    pointers
 }

@@ -1,0 +1,162 @@
+//! Lists the Applications that an Application or ApplicationSet object stands for.
+
+use std::collections::HashMap;
+
+use serde_json::{Value, json};
+
+use crate::sources::landscapes::content::{list_at, string_at};
+use crate::sources::landscapes::deployers::argo::fields;
+use crate::sources::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
+use crate::sources::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
+use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::deployers::fields::{remove_field, select_fields};
+use crate::sources::landscapes::deployers::interface::SourceContext;
+
+pub(super) const RESOURCES_FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
+const IN_CLUSTER: &str = "in-cluster";
+
+pub(super) struct Application {
+    pub object: Value,
+    /// The files that a git generator read its parameters from.
+    pub parameter_files: Vec<String>,
+    /// Why it was not generated exactly. Its strings may still have expressions.
+    pub unknown: Option<Unknown>,
+    /// How many earlier Applications of its set have the same name.
+    pub repetition: usize,
+    /// What the parts that were not evaluated depend on.
+    unevaluated: Value,
+}
+
+impl Application {
+    pub(crate) fn list(object: &Value, context: &SourceContext<'_>) -> Vec<Self> {
+        if object["kind"] == "ApplicationSet" {
+            return generate(object, context);
+        }
+        vec![Self {
+            object: object.clone(),
+            parameter_files: Vec::new(),
+            unknown: None,
+            repetition: 0,
+            unevaluated: Value::Null,
+        }]
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        string_at(&self.object, "/metadata/name")
+    }
+
+    /// The namespace for objects that have none.
+    pub(crate) fn namespace(&self) -> Option<&str> {
+        Some(string_at(&self.object, "/spec/destination/namespace")).filter(|name| !name.is_empty())
+    }
+
+    /// Returns the name or address of the cluster, unless it was not evaluated.
+    pub(crate) fn destination(&self) -> Option<&str> {
+        let name = ["/spec/destination/name", "/spec/destination/server"]
+            .into_iter()
+            .map(|pointer| string_at(&self.object, pointer))
+            .find(|name| !name.is_empty());
+        name.filter(|name| !name.contains("{{"))
+            .map(normalize_destination)
+    }
+
+    pub(crate) fn sources(&self) -> &[Value] {
+        list_sources(&self.object["spec"])
+    }
+
+    /// Returns a value that differs if the Application deploys something else.
+    pub(crate) fn settings(&self) -> Value {
+        let destination = &self.object["spec"]["destination"];
+        json!([self.name(), self.sources(), destination, self.unevaluated])
+    }
+}
+
+pub(super) fn list_sources(spec: &Value) -> &[Value] {
+    match list_at(spec, "/sources") {
+        [] => spec.get("source").map_or(&[], std::slice::from_ref),
+        sources => sources,
+    }
+}
+
+/// Returns the name of a cluster, or its address without the scheme.
+pub(crate) fn normalize_destination(name: &str) -> &str {
+    match name.trim_start_matches("https://").trim_end_matches('/') {
+        "kubernetes.default.svc" | "kubernetes.default.svc:443" => IN_CLUSTER,
+        name => name,
+    }
+}
+
+fn generate(set: &Value, context: &SourceContext<'_>) -> Vec<Application> {
+    let spec = &set["spec"];
+    let mut template = select_fields(&spec["template"], &["metadata", "spec"]);
+    // An expression in these does not matter, even if it cannot be evaluated.
+    for pointer in ["/metadata/labels", "/metadata/annotations", "/spec/info"] {
+        remove_field(&mut template, pointer);
+    }
+    let (syntax, mut applications) = (TemplateSyntax::from_spec(spec), Vec::new());
+    let unknown_field = fields::find_unknown(spec, fields::APPLICATION_SET);
+    let mut runner = GeneratorRunner::new(context, syntax);
+    for generator in list_at(spec, "/generators") {
+        let sets = runner.run(generator);
+        let unknown = runner.unknown.take();
+        let unknown = unknown.or_else(|| unknown_field.clone().map(Unknown::Field));
+        let unevaluated = unknown.as_ref().map(|_| {
+            let patch = &spec["templatePatch"];
+            json!([generator, patch, unknown_field.as_ref().map(|_| spec)])
+        });
+        // A selector or a merge can read any parameter.
+        let is_filtered =
+            matches!(&unknown, Some(Unknown::Generator(field)) if field != "clusters");
+        for ParameterSet { parameters, files } in sets {
+            let syntax = unknown.as_ref().map_or(syntax, |_| syntax.strict());
+            let mut filler = TemplateFiller::new(syntax, &parameters);
+            let filled = filler.fill(&template);
+            let patch = filler.fill(&spec["templatePatch"]);
+            applications.push(Application {
+                object: complete(&filled, set),
+                parameter_files: files,
+                unknown: unknown.clone().or(filler.unknown),
+                repetition: 0,
+                unevaluated: json!([
+                    unevaluated,
+                    patch,
+                    filler.unevaluated_inputs,
+                    is_filtered.then_some(&parameters)
+                ]),
+            });
+        }
+    }
+    let mut counts: HashMap<String, usize> = HashMap::new();
+    for application in &mut applications {
+        let name = application.name().to_owned();
+        let count = counts.entry(name.clone()).or_default();
+        application.repetition = *count;
+        *count += 1;
+    }
+    for application in &mut applications {
+        let name = application.name().to_owned();
+        if counts[&name] > 1 {
+            application
+                .unknown
+                .get_or_insert(Unknown::DuplicateName(name));
+        }
+    }
+    applications
+}
+
+/// Adds what the ApplicationSet controller adds to a filled template.
+fn complete(filled: &Value, set: &Value) -> Value {
+    let mut finalizers = list_at(filled, "/metadata/finalizers").to_vec();
+    if finalizers.is_empty() && set["spec"]["syncPolicy"]["preserveResourcesOnDeletion"] != true {
+        finalizers.push(RESOURCES_FINALIZER.into());
+    }
+    json!({
+        "kind": "Application",
+        "metadata": {
+            "name": filled["metadata"]["name"],
+            "namespace": set["metadata"]["namespace"],
+            "finalizers": finalizers,
+        },
+        "spec": filled["spec"],
+    })
+}

@@ -1,0 +1,314 @@
+//! Runs the `list`, `git` and `matrix` generators of an ApplicationSet.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::base::yaml::{self, YamlDocument};
+use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
+use crate::sources::landscapes::deployers::argo::fields;
+use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
+use crate::sources::landscapes::deployers::argo::repository::GitLocation;
+use crate::sources::landscapes::deployers::argo::template::{
+    Parameters, TemplateFiller, TemplateSyntax, format_scalar,
+};
+use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::deployers::interface::SourceContext;
+use crate::sources::landscapes::deployers::unit::SourceRevision;
+use crate::sources::repository::{is_hidden, is_within, split_path};
+
+/// Limits the parameter sets that the generators of one ApplicationSet produce along the way.
+const MAX_PARAMETER_SETS: usize = 20_000;
+
+/// The parameters for one Application.
+#[derive(Default)]
+pub(super) struct ParameterSet {
+    pub parameters: Parameters,
+    /// The files that a git generator read them from.
+    pub files: Vec<String>,
+}
+
+pub(super) struct GeneratorRunner<'r> {
+    context: &'r SourceContext<'r>,
+    syntax: TemplateSyntax,
+    count: usize,
+    /// Why the parameter sets are only an approximation.
+    pub unknown: Option<Unknown>,
+}
+
+impl<'r> GeneratorRunner<'r> {
+    pub(crate) fn new(context: &'r SourceContext<'r>, syntax: TemplateSyntax) -> Self {
+        Self {
+            context,
+            syntax,
+            count: 0,
+            unknown: None,
+        }
+    }
+
+    /// A generator that cannot run yields one empty set, so that the rest of the template still
+    /// shows which paths are concerned.
+    pub(crate) fn run(&mut self, generator: &Value) -> Vec<ParameterSet> {
+        if let Some(field) = fields::find_unknown(generator, fields::GENERATOR) {
+            self.unknown.get_or_insert(Unknown::Generator(field));
+        }
+        let merged = list_at(generator, "/merge/generators");
+        let sets = match (&generator["list"], &generator["git"], &generator["matrix"]) {
+            _ if self.count > MAX_PARAMETER_SETS => Err(Unknown::TooLarge),
+            (Value::Null, Value::Null, Value::Null) => match merged {
+                [] => Err(Unknown::Invalid("has an empty generator")),
+                _ => Ok(merged.iter().flat_map(|part| self.run(part)).collect()),
+            },
+            (list, Value::Null, Value::Null) => self.run_list(list),
+            (Value::Null, git, Value::Null) => self.run_git(git),
+            (Value::Null, Value::Null, matrix) => self.run_matrix(matrix),
+            _ => Err(Unknown::Invalid("has several generators in one item")),
+        };
+        let sets = sets.unwrap_or_else(|unknown| {
+            self.unknown.get_or_insert(unknown);
+            vec![ParameterSet::default()]
+        });
+        self.count += sets.len().max(1);
+        sets
+    }
+
+    fn run_list(&self, list: &Value) -> Result<Vec<ParameterSet>, Unknown> {
+        let inline = parse_items(string_at(list, "/elementsYaml"))
+            .ok_or(Unknown::Invalid("has invalid YAML in `elementsYaml`"))?;
+        let mut sets = Vec::new();
+        for element in list_at(list, "/elements") {
+            let mut parameters = element
+                .as_object()
+                .cloned()
+                .ok_or(Unknown::Invalid("has a list element that is not a map"))?;
+            if self.syntax == TemplateSyntax::Flat {
+                if let Some(Value::Object(values)) = parameters.remove("values") {
+                    let values = values.into_iter();
+                    parameters.extend(values.map(|(key, value)| (format!("values.{key}"), value)));
+                }
+                if !parameters.values().all(Value::is_string) {
+                    return Err(Unknown::Invalid(
+                        "has a list element with a value that is not a string, which requires `goTemplate`",
+                    ));
+                }
+            }
+            sets.push(parameters);
+        }
+        let sets = sets.into_iter().chain(inline);
+        Ok(sets
+            .map(|parameters| ParameterSet {
+                parameters,
+                files: Vec::new(),
+            })
+            .collect())
+    }
+
+    fn run_git(&mut self, git: &Value) -> Result<Vec<ParameterSet>, Unknown> {
+        let location = GitLocation {
+            url: string_at(git, "/repoURL"),
+            revision: string_at(git, "/revision"),
+        };
+        // The files here are the best guess for those of a mirror or a missing revision.
+        let revision = location.open(self.context).unwrap_or_else(|unknown| {
+            self.unknown.get_or_insert(unknown);
+            SourceRevision::Current
+        });
+        let is_current = matches!(revision, SourceRevision::Current);
+        let (tree, mut sets) = (revision.select(self.context.tree, None), Vec::new());
+        let directories = list_at(git, "/directories");
+        if directories.is_empty() {
+            for file in select_paths(tree.files_in(""), list_at(git, "/files"), true) {
+                let items = tree.read(file).ok();
+                let items = items.and_then(|_| parse_items(&tree.read_lossy(file)));
+                let mut items = items.unwrap_or_else(|| {
+                    self.unknown
+                        .get_or_insert(Unknown::ParameterFile(file.to_owned()));
+                    vec![Parameters::new()]
+                });
+                if items.is_empty() && !tree.read_lossy(file).contains('[') {
+                    items.push(Parameters::new());
+                }
+                for content in items {
+                    let (directory, name) = split_path(file);
+                    sets.push(ParameterSet {
+                        parameters: self.add_git_parameters(content, git, directory, Some(name))?,
+                        files: Vec::from_iter(is_current.then(|| file.to_owned())),
+                    });
+                }
+            }
+            return Ok(sets);
+        }
+        let files = tree.files_in("").into_iter();
+        let parents = files.flat_map(|file| file.match_indices('/').map(|(end, _)| &file[..end]));
+        let parents: BTreeSet<&str> = parents.filter(|path| !is_hidden(path)).collect();
+        for directory in select_paths(parents.into_iter().collect(), directories, false) {
+            sets.push(ParameterSet {
+                parameters: self.add_git_parameters(Parameters::new(), git, directory, None)?,
+                files: Vec::new(),
+            });
+        }
+        Ok(sets)
+    }
+
+    /// Adds the parameters that describe the path, and the generator's `values`.
+    fn add_git_parameters(
+        &self,
+        content: Parameters,
+        git: &Value,
+        directory: &str,
+        file_name: Option<&str>,
+    ) -> Result<Parameters, Unknown> {
+        let directory = if directory.is_empty() { "." } else { directory };
+        let basename = split_path(directory).1;
+        let mut path = json!({"basename": basename, "basenameNormalized": normalize(basename)});
+        if let Some(name) = file_name {
+            path["filename"] = name.into();
+            path["filenameNormalized"] = normalize(name).into();
+        }
+        let (prefix, mut parameters) = (string_at(git, "/pathParamPrefix"), Parameters::new());
+        if self.syntax == TemplateSyntax::Flat {
+            let key = match prefix {
+                "" => "path".to_owned(),
+                _ => format!("{prefix}.path"),
+            };
+            flatten("", &content.into(), &mut parameters);
+            flatten(&key, &path, &mut parameters);
+            for (index, segment) in directory.split('/').enumerate() {
+                parameters.insert(format!("{key}[{index}]"), segment.into());
+            }
+            parameters.insert(key, directory.into());
+        } else {
+            path["path"] = directory.into();
+            path["segments"] = directory.split('/').collect();
+            parameters = content;
+            match prefix {
+                "" => parameters.insert("path".to_owned(), path),
+                _ => parameters.insert(prefix.to_owned(), json!({"path": path})),
+            };
+        }
+        if git["values"].is_object() {
+            let values = self.fill(&git["values"], &parameters)?;
+            match self.syntax {
+                TemplateSyntax::Flat => flatten("values", &values, &mut parameters),
+                TemplateSyntax::Go { .. } => drop(parameters.insert("values".to_owned(), values)),
+            }
+        }
+        Ok(parameters)
+    }
+
+    fn run_matrix(&mut self, matrix: &Value) -> Result<Vec<ParameterSet>, Unknown> {
+        let [first, second] = list_at(matrix, "/generators") else {
+            return Err(Unknown::Invalid(
+                "has a matrix without exactly two generators",
+            ));
+        };
+        let mut sets = Vec::new();
+        for outer in self.run(first) {
+            // The `values` of a git generator also refer to its own parameters.
+            let mut second = second.clone();
+            let values = second.pointer_mut("/git/values").map(Value::take);
+            let mut second = self.fill(&second, &outer.parameters)?;
+            if let Some((values, target)) = values.zip(second.pointer_mut("/git/values")) {
+                *target =
+                    TemplateFiller::new(self.syntax.strict(), &outer.parameters).fill(&values);
+            }
+            for mut inner in self.run(&second) {
+                let conflicts = |(key, value): (&String, &Value)| {
+                    inner.parameters.get(key).is_some_and(|own| own != value)
+                };
+                if self.syntax == TemplateSyntax::Flat && outer.parameters.iter().any(conflicts) {
+                    return Err(Unknown::Invalid(
+                        "has a matrix whose generators set one parameter to different values",
+                    ));
+                }
+                overwrite(&mut inner.parameters, &outer.parameters);
+                inner.files.extend_from_slice(&outer.files);
+                sets.push(inner);
+            }
+        }
+        Ok(sets)
+    }
+
+    fn fill(&self, template: &Value, parameters: &Parameters) -> Result<Value, Unknown> {
+        let syntax = self.unknown.as_ref().map(|_| self.syntax.strict());
+        let mut filler = TemplateFiller::new(syntax.unwrap_or(self.syntax), parameters);
+        let filled = filler.fill(template);
+        filler.unknown.map_or(Ok(filled), Err)
+    }
+}
+
+/// Keeps the `paths` that match one of the `entries`, and none that has `exclude`.
+fn select_paths<'t>(mut paths: Vec<&'t str>, entries: &[Value], are_files: bool) -> Vec<&'t str> {
+    let mut selected = BTreeSet::new();
+    let mut excluded = BTreeSet::new();
+    for entry in entries {
+        let text = string_at(entry, "/path");
+        let matches: Vec<&str> = if are_files {
+            let text = text.trim_start_matches("./");
+            let pattern = PathPattern::across_directories(text);
+            let is_match = |path: &&str| pattern.matches(path) || is_within(path, text);
+            paths.iter().copied().filter(is_match).collect()
+        } else {
+            let pattern = PathPattern::within_directories(text);
+            let is_match = |path: &&str| pattern.matches(path);
+            paths.iter().copied().filter(is_match).collect()
+        };
+        match entry["exclude"] == true {
+            true => excluded.extend(matches),
+            false => selected.extend(matches),
+        }
+    }
+    paths.retain(|path| selected.contains(path) && !excluded.contains(path));
+    paths
+}
+
+/// Parses a map, or a list of maps.
+fn parse_items(text: &str) -> Option<Vec<Parameters>> {
+    if !yaml::read(text).iter().all(YamlDocument::readable) {
+        return None;
+    }
+    let mut documents = parse_documents(text).into_iter();
+    let items = match documents.find(|document| !document.is_null()) {
+        Some(Value::Array(items)) => items,
+        document => Vec::from_iter(document),
+    };
+    items.iter().map(|item| item.as_object().cloned()).collect()
+}
+
+/// Adds the scalars in `value`, with their keys and indices joined by dots.
+fn flatten(key: &str, value: &Value, flat: &mut Parameters) {
+    let join = |child: &str| match key {
+        "" => child.to_owned(),
+        _ => format!("{key}.{child}"),
+    };
+    match value {
+        Value::Object(entries) => {
+            for (child, value) in entries {
+                flatten(&join(child), value, flat);
+            }
+        }
+        Value::Array(items) => {
+            for (index, item) in items.iter().enumerate() {
+                flatten(&join(&index.to_string()), item, flat);
+            }
+        }
+        scalar => drop(flat.insert(key.to_owned(), format_scalar(scalar).into())),
+    }
+}
+
+/// Merges nested maps. `winner` takes precedence.
+fn overwrite(target: &mut Parameters, winner: &Parameters) {
+    for (key, value) in winner {
+        match (target.get_mut(key), value) {
+            (Some(Value::Object(target)), Value::Object(winner)) => overwrite(target, winner),
+            _ => drop(target.insert(key.clone(), value.clone())),
+        }
+    }
+}
+
+/// Turns the name of a file or directory into a DNS name.
+fn normalize(name: &str) -> String {
+    let is_invalid = |c: char| !c.is_ascii_alphanumeric() && c != '.';
+    let name = name.to_lowercase().replace(is_invalid, "-");
+    name.trim_matches(['-', '.']).to_owned()
+}

@@ -1,0 +1,209 @@
+//! Translates the sync policy of an Application, and the annotations of its objects, into a unit.
+
+use serde_json::{Value, json};
+
+use crate::base::deployment::{ApplyMode, OwnedObjectKey};
+use crate::base::model::object::GROUP;
+use crate::base::source::units::{ApplyUnit, UnitId, UnitMember};
+use crate::sources::landscapes::content::{list_at, string_at, strings_in};
+use crate::sources::landscapes::deployers::argo::application::{Application, RESOURCES_FINALIZER};
+use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
+use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::deployers::definition::Definition;
+use crate::sources::landscapes::deployers::unit::{GapScope, UnitGap, UnitPolicy};
+
+const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
+const SYNC_WAVE: &str = "argocd.argoproj.io/sync-wave";
+const HOOK_ANNOTATIONS: [&str; 2] = ["argocd.argoproj.io/hook", "helm.sh/hook"];
+
+/// The sync options that are modeled, or that do not change what the API server stores.
+const KNOWN_OPTIONS: [&str; 12] = [
+    "ApplyOutOfSyncOnly",
+    "ClientSideApplyMigration",
+    "CreateNamespace",
+    "Delete",
+    "FailOnSharedResource",
+    "Prune",
+    "PruneLast",
+    "PrunePropagationPolicy",
+    "RespectIgnoreDifferences",
+    "ServerSideApply",
+    "SkipDryRunOnMissingResource",
+    "Validate",
+];
+
+pub(super) struct SyncPolicy {
+    application: Value,
+    file: String,
+    has_several_sources: bool,
+}
+
+impl SyncPolicy {
+    pub(crate) fn new(application: &Application, owner: &Definition) -> Self {
+        let has_objects = |source: &&Value| source["path"].is_string();
+        Self {
+            application: application.object.clone(),
+            file: owner.file.clone(),
+            has_several_sources: application.sources().iter().filter(has_objects).count() > 1,
+        }
+    }
+
+    pub(crate) fn describe_unit(&self) -> ApplyUnit {
+        let (metadata, options) = (&self.application["metadata"], self.options());
+        let finalizers = strings_in(&metadata["finalizers"]);
+        let is_cascading = |name: &&str| name.split('/').next() == Some(RESOURCES_FINALIZER);
+        ApplyUnit {
+            id: UnitId {
+                kind: "Application",
+                namespace: string_at(metadata, "/namespace").to_owned(),
+                name: string_at(metadata, "/name").to_owned(),
+            },
+            definition: None,
+            mode: find_mode(&options).unwrap_or(ApplyMode::Client),
+            after: Vec::new(),
+            is_suspended: false,
+            prunes: self.is_automated("prune") && !options.contains(&"Prune=false"),
+            deletes_on_removal: finalizers.iter().any(is_cascading)
+                && !options.contains(&"Delete=false"),
+            heals_drift: self.is_automated("selfHeal"),
+            members: Vec::new(),
+        }
+    }
+
+    fn options(&self) -> Vec<&str> {
+        strings_in(&self.application["spec"]["syncPolicy"]["syncOptions"])
+    }
+
+    fn is_automated(&self, feature: &str) -> bool {
+        let automated = &self.application["spec"]["syncPolicy"]["automated"];
+        automated["enabled"] != false && automated[feature] == true
+    }
+
+    /// Returns why it is unknown how an object is applied.
+    fn find_unknown(&self, key: &OwnedObjectKey, object: &Value) -> Option<Unknown> {
+        let is_unknown = |option: &&str| {
+            let (name, value) = option.split_once('=').unwrap_or((option, ""));
+            !KNOWN_OPTIONS.contains(&name) && value != "false"
+        };
+        let mut options = list_options(object).into_iter().chain(self.options());
+        if let Some(option) = options.find(is_unknown) {
+            return Some(Unknown::SyncOption(option.to_owned()));
+        }
+        let mut hooks = HOOK_ANNOTATIONS.into_iter();
+        match hooks.find(|name| !annotation(object, name).is_empty()) {
+            Some(name) => Some(Unknown::Hook(name)),
+            None => self.list_kept_fields(key).err(),
+        }
+    }
+
+    fn list_kept_fields(&self, key: &OwnedObjectKey) -> Result<Vec<String>, Unknown> {
+        let mut pointers = Vec::new();
+        if !self.options().contains(&"RespectIgnoreDifferences=true") {
+            return Ok(pointers);
+        }
+        for rule in list_at(&self.application, "/spec/ignoreDifferences") {
+            let matches =
+                |field, text| PathPattern::with_alternatives(string_at(rule, field)).matches(text);
+            let selects = |field, text| ["", text].contains(&string_at(rule, field));
+            if !(matches("/group", GROUP)
+                && matches("/kind", key.kind)
+                && selects("/name", key.name.as_str())
+                && selects("/namespace", key.namespace.as_str()))
+            {
+                continue;
+            }
+            if !list_at(rule, "/managedFieldsManagers").is_empty() {
+                let field = "ignoreDifferences.managedFieldsManagers";
+                return Err(Unknown::Field(field.to_owned()));
+            }
+            let plain = strings_in(&rule["jsonPointers"]);
+            pointers.extend(plain.into_iter().map(str::to_owned));
+            for expression in strings_in(&rule["jqPathExpressions"]) {
+                let pointer = convert_jq_path(expression);
+                pointers.push(pointer.ok_or_else(|| Unknown::JqPath(expression.to_owned()))?);
+            }
+        }
+        Ok(pointers)
+    }
+}
+
+impl UnitPolicy for SyncPolicy {
+    fn describe_member(&self, object: &Value, member: &mut UnitMember) {
+        let options = list_options(object);
+        member.mode = find_mode(&options);
+        member.wave = annotation(object, SYNC_WAVE).parse().unwrap_or_default();
+        member.is_pruned = !options.contains(&"Prune=false");
+        member.outlives_unit = options.contains(&"Delete=false");
+        member.kept_fields = self.list_kept_fields(&member.key).unwrap_or_default();
+    }
+
+    fn find_member_gap(&self, object: &Value, key: &OwnedObjectKey) -> Option<UnitGap> {
+        let unknown = self.find_unknown(key, object)?;
+        Some(UnitGap {
+            file: self.file.clone(),
+            problem: format!(
+                "deploys {} `{}` with the Argo CD Application `{}`, which {unknown}",
+                key.kind,
+                key.name,
+                string_at(&self.application, "/metadata/name")
+            ),
+            help: unknown.help().to_owned(),
+            cause: json!([unknown.to_string(), key.kind, key.name]),
+            scope: GapScope::Member(key.clone()),
+        })
+    }
+
+    fn prunes_everything(&self) -> bool {
+        self.is_automated("allowEmpty") || self.has_several_sources
+    }
+
+    /// Within one source, a second definition is a mistake that `check/duplicate-object` reports.
+    fn keeps_last_duplicate(&self) -> bool {
+        self.has_several_sources
+    }
+}
+
+fn annotation<'o>(object: &'o Value, name: &str) -> &'o str {
+    let value = &object["metadata"]["annotations"][name];
+    value.as_str().unwrap_or_default()
+}
+
+fn list_options(object: &Value) -> Vec<&str> {
+    let options = annotation(object, SYNC_OPTIONS).split(',').map(str::trim);
+    options.filter(|option| !option.is_empty()).collect()
+}
+
+fn find_mode(options: &[&str]) -> Option<ApplyMode> {
+    options.iter().find_map(|option| match *option {
+        "ServerSideApply=true" => Some(ApplyMode::ServerForce),
+        "ServerSideApply=false" => Some(ApplyMode::Client),
+        _ => None,
+    })
+}
+
+/// Converts a jq expression that has only keys, indices and `[]` to a JSON pointer.
+fn convert_jq_path(expression: &str) -> Option<String> {
+    let (mut rest, mut pointer) = (expression.trim(), String::new());
+    while !rest.is_empty() {
+        let bracketed = rest.strip_prefix('.').unwrap_or(rest).strip_prefix('[');
+        let (segment, after) = if let Some(inside) = bracketed {
+            match inside.split_once(']')? {
+                ("", after) => ("*", after),
+                (index, after) if index.parse::<usize>().is_ok() => (index, after),
+                (key, after) => (key.strip_prefix('"')?.strip_suffix('"')?, after),
+            }
+        } else if let Some(quoted) = rest.strip_prefix(".\"") {
+            quoted.split_once('"')?
+        } else {
+            let key = rest.strip_prefix('.')?;
+            let end = key.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+            key.split_at(end.unwrap_or(key.len()))
+        };
+        if segment.is_empty() {
+            return None;
+        }
+        pointer.extend(["/", &segment.replace('~', "~0").replace('/', "~1")]);
+        rest = after.trim_start_matches('?');
+    }
+    Some(pointer).filter(|pointer| !pointer.is_empty())
+}

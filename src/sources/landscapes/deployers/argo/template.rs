@@ -1,0 +1,204 @@
+//! Fills the template of an ApplicationSet with the parameters of a generator.
+
+use serde_json::{Map, Value};
+
+use crate::sources::landscapes::content::strings_in;
+use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+
+/// What Go prints for a missing key.
+const NO_VALUE: &str = "<no value>";
+/// Limits a filled string, which the `values` of generators could otherwise multiply.
+const MAX_LENGTH: usize = 1 << 20;
+
+/// One parameter set. Flat templates have only strings, with dots in their keys.
+pub(super) type Parameters = Map<String, Value>;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum TemplateSyntax {
+    Flat,
+    Go { rejects_missing_keys: bool },
+}
+
+impl TemplateSyntax {
+    pub(crate) fn from_spec(spec: &Value) -> Self {
+        match spec["goTemplate"] == true {
+            true => Self::Go {
+                rejects_missing_keys: strings_in(&spec["goTemplateOptions"])
+                    .contains(&"missingkey=error"),
+            },
+            false => Self::Flat,
+        }
+    }
+
+    /// Returns the syntax in which an expression with a missing key stays as it is.
+    pub(crate) fn strict(self) -> Self {
+        match self {
+            Self::Flat => Self::Flat,
+            Self::Go { .. } => Self::Go {
+                rejects_missing_keys: true,
+            },
+        }
+    }
+}
+
+/// Substitutes one parameter set. An expression that cannot be evaluated stays as it is.
+pub(super) struct TemplateFiller<'p> {
+    syntax: TemplateSyntax,
+    parameters: &'p Parameters,
+    /// The first expression that could not be evaluated.
+    pub unknown: Option<Unknown>,
+    /// The parameters that such expressions name.
+    pub unevaluated_inputs: Vec<Value>,
+}
+
+impl<'p> TemplateFiller<'p> {
+    pub(crate) fn new(syntax: TemplateSyntax, parameters: &'p Parameters) -> Self {
+        Self {
+            syntax,
+            parameters,
+            unknown: None,
+            unevaluated_inputs: Vec::new(),
+        }
+    }
+
+    /// Fills each key and each string of `template`.
+    pub(crate) fn fill(&mut self, template: &Value) -> Value {
+        match template {
+            Value::String(text) => self.fill_text(text).into(),
+            Value::Array(items) => items.iter().map(|item| self.fill(item)).collect(),
+            Value::Object(entries) => entries
+                .iter()
+                .map(|(key, value)| (self.fill_text(key), self.fill(value)))
+                .collect(),
+            scalar => scalar.clone(),
+        }
+    }
+
+    fn fill_text(&mut self, mut text: &str) -> String {
+        let mut filled = String::new();
+        while let Some((before, rest)) = text.split_once("{{")
+            && let Some((action, after)) = rest.split_once("}}")
+        {
+            filled.push_str(before);
+            text = after;
+            let mut expression = action;
+            if self.syntax != TemplateSyntax::Flat {
+                if let Some(rest) = expression.strip_prefix("- ") {
+                    filled.truncate(filled.len() - (before.len() - before.trim_end().len()));
+                    expression = rest;
+                }
+                if let Some(rest) = expression.strip_suffix(" -") {
+                    (expression, text) = (rest, text.trim_start());
+                }
+            }
+            let value = match filled.len() > MAX_LENGTH {
+                true => Err(Unknown::TooLarge),
+                false => self.evaluate(expression.trim()),
+            };
+            match value {
+                Ok(Some(value)) => filled.push_str(&value),
+                unfilled => {
+                    self.unknown = self.unknown.take().or(unfilled.err());
+                    self.record_inputs(expression);
+                    filled.extend(["{{", action, "}}"]);
+                }
+            }
+        }
+        filled + text
+    }
+
+    fn record_inputs(&mut self, expression: &str) {
+        let words = expression.split(|c: char| !c.is_alphanumeric() && !"_.".contains(c));
+        for path in words.filter_map(|word| word.strip_prefix('.')) {
+            let mut keys = path.split('.');
+            let value = match keys.next() {
+                Some("") | None => Some(self.parameters.clone().into()),
+                Some(first) => {
+                    let root = self.parameters.get(first);
+                    root.map(|root| keys.fold(root, |value, key| &value[key]).clone())
+                }
+            };
+            self.unevaluated_inputs.extend(value);
+        }
+    }
+
+    /// Returns `None` for an unknown key of a flat template, which is not an error.
+    fn evaluate(&self, expression: &str) -> Result<Option<String>, Unknown> {
+        let TemplateSyntax::Go {
+            rejects_missing_keys,
+        } = self.syntax
+        else {
+            return Ok(self.parameters.get(expression).and_then(format_scalar));
+        };
+        let unsupported = || Unknown::Expression(expression.to_owned());
+        let missing = || Unknown::MissingParameter(expression.to_owned());
+        let words: Vec<&str> = expression.split_whitespace().collect();
+        let (fields, indices) = match words[..] {
+            [fields] => (fields, &[][..]),
+            ["index", fields, _, ..] => (fields, &words[2..]),
+            _ => return Err(unsupported()),
+        };
+        let keys = fields.strip_prefix('.').ok_or_else(unsupported)?;
+        let mut steps = Vec::new();
+        for key in keys.split_terminator('.') {
+            let is_name = !key.is_empty() && key.chars().all(|c| c.is_alphanumeric() || c == '_');
+            steps.push(is_name.then(|| key.into()).ok_or_else(unsupported)?);
+        }
+        let field_count = steps.len();
+        for index in indices {
+            steps.push(serde_json::from_str::<Value>(index).map_err(|_| unsupported())?);
+        }
+        let mut value: Option<&Value> = None;
+        for (position, step) in steps.iter().enumerate() {
+            value = match (value, step) {
+                (None, Value::String(key)) => self.parameters.get(key),
+                (Some(Value::Object(entries)), Value::String(key)) => entries.get(key),
+                (Some(Value::Array(items)), Value::Number(index)) => {
+                    let index = index.as_u64().and_then(|index| usize::try_from(index).ok());
+                    Some(
+                        index
+                            .and_then(|index| items.get(index))
+                            .ok_or_else(missing)?,
+                    )
+                }
+                _ => return Err(missing()),
+            };
+            if value.is_none() {
+                // `index` ignores the option for missing keys, but cannot descend into one.
+                let is_accepted = match indices.is_empty() {
+                    true => !rejects_missing_keys,
+                    false => position >= field_count && position + 1 == steps.len(),
+                };
+                return is_accepted
+                    .then(|| Some(NO_VALUE.to_owned()))
+                    .ok_or_else(missing);
+            }
+        }
+        match value {
+            Some(Value::Null) => Ok(Some(NO_VALUE.to_owned())),
+            value => value
+                .and_then(format_scalar)
+                .map(Some)
+                .ok_or_else(unsupported),
+        }
+    }
+}
+
+/// Prints a scalar as Go does. Every number is a float there, so `1.30` becomes `1.3`.
+pub(super) fn format_scalar(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Bool(flag) => Some(flag.to_string()),
+        Value::Number(number) => {
+            let number = number.as_f64()?;
+            if number == 0.0 || (1e-4..1e6).contains(&number.abs()) {
+                return Some(number.to_string());
+            }
+            let scientific = format!("{number:e}");
+            let (mantissa, exponent) = scientific.split_once('e')?;
+            Some(format!("{mantissa}e{:+03}", exponent.parse::<i32>().ok()?))
+        }
+        Value::Null => Some("<nil>".to_owned()),
+        Value::Array(_) | Value::Object(_) => None,
+    }
+}

@@ -1,0 +1,78 @@
+//! Why cpcap cannot tell what an Application deploys, or how.
+
+use std::fmt;
+
+const USE_RENDERED: &str = "render the objects in your pipeline, and use `cpcap check --rendered`";
+
+/// Completes a sentence that starts with the Application or ApplicationSet.
+#[derive(Clone, Debug)]
+pub(super) enum Unknown {
+    Field(String),
+    /// A generator, or one of its fields.
+    Generator(String),
+    Expression(String),
+    MissingParameter(String),
+    ParameterFile(String),
+    DuplicateName(String),
+    /// A mistake that Argo CD reports too.
+    Invalid(&'static str),
+    TooLarge,
+    RemoteChart(String),
+    OtherRepository(String),
+    MissingRevision(String),
+    Plugin,
+    Jsonnet(String),
+    SyncOption(String),
+    Hook(&'static str),
+    JqPath(String),
+}
+
+impl Unknown {
+    pub(crate) fn help(&self) -> &'static str {
+        match self {
+            Self::MissingParameter(_)
+            | Self::ParameterFile(_)
+            | Self::DuplicateName(_)
+            | Self::Invalid(_) => "correct the mistake",
+            Self::OtherRepository(_) => {
+                "if it is, add it with `git remote add`; otherwise use `cpcap check --rendered`"
+            }
+            Self::MissingRevision(_) => "fetch that revision",
+            Self::SyncOption(_) | Self::Hook(_) => "remove it, and use `ServerSideApply=true`",
+            Self::JqPath(_) => "use `jsonPointers`, or a path without filters",
+            _ => USE_RENDERED,
+        }
+    }
+}
+
+impl fmt::Display for Unknown {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Field(path) => write!(f, "uses the unsupported field `{path}`"),
+            Self::Generator(path) => write!(f, "uses the unsupported `{path}` in a generator"),
+            Self::Expression(text) => {
+                write!(f, "uses the unsupported expression `{{{{ {text} }}}}`")
+            }
+            Self::MissingParameter(text) => write!(f, "has no parameter for `{{{{ {text} }}}}`"),
+            Self::ParameterFile(path) => {
+                write!(f, "reads {path}, which is not a map or a list of maps")
+            }
+            Self::DuplicateName(name) => write!(f, "generates the name `{name}` more than once"),
+            Self::Invalid(problem) => f.write_str(problem),
+            Self::TooLarge => f.write_str("generates too much to check"),
+            Self::RemoteChart(name) => write!(f, "installs the remote chart `{name}`"),
+            Self::OtherRepository(url) => write!(f, "reads `{url}`, which is not this repository"),
+            Self::MissingRevision(name) => {
+                write!(
+                    f,
+                    "reads the revision `{name}`, which this clone does not have"
+                )
+            }
+            Self::Plugin => f.write_str("uses a plugin"),
+            Self::Jsonnet(path) => write!(f, "evaluates the Jsonnet file {path}"),
+            Self::SyncOption(option) => write!(f, "uses the unsupported sync option `{option}`"),
+            Self::Hook(name) => write!(f, "runs a Gardener object as a hook (`{name}`)"),
+            Self::JqPath(path) => write!(f, "ignores the unsupported jq path `{path}`"),
+        }
+    }
+}

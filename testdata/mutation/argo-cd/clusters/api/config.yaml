@@ -1,0 +1,2 @@
+version: 1.33.4
+unused: text
