@@ -23,6 +23,7 @@ pub(super) struct UnreadableParts<'a> {
     pub item: &'a DecodedObject<'a>,
 }
 
+const VERSION_STEP: &str = "shoot/kubernetes-version-step";
 /// Depends only on the reference to the profile.
 const UNKNOWN_PROFILE: &str = "shoot/unknown-profile";
 /// Warns about a field in every Kubernetes version.
@@ -84,6 +85,11 @@ impl UnreadableParts<'_> {
         let path = relative_path(&finding.field, self.item);
         if finding.rule == UNKNOWN_PROFILE && self.item.document.readable() {
             return unreadable_reference(self.item).is_none();
+        }
+        // The versions of the control plane are compared without the profile and the pools.
+        if finding.rule == VERSION_STEP && path == "spec.kubernetes.version" {
+            let mut revisions = [Some(self.own), self.stored].into_iter().flatten();
+            return !revisions.any(|unread| unread.covers(&path));
         }
         // Map a path in the merged result back to the specs that it comes from.
         let path = match path.after(["status", "cloudProfileSpec"]) {

@@ -42,7 +42,9 @@ impl FieldDependencies {
         let section = enclosing_section(reported);
         let pool_fields = |fields: &[&str]| -> Vec<FieldPath> {
             let fields = fields.iter().filter(|_| is_in_pool(reported));
-            fields.map(|field| section.clone().field(field)).collect()
+            fields
+                .map(|field| field.split('.').fold(section.clone(), FieldPath::field))
+                .collect()
         };
         let (absolute, mut paths) = match self {
             Self::Section(spec) => {

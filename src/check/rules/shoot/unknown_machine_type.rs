@@ -7,7 +7,7 @@ rule!(
     Error,
     Fault,
     "A worker pool uses a machine type that is not in the profile.",
-    reads: Lookup { spec: &[], pool: &["machine"] }
+    reads: Lookup { spec: &[], pool: &["machine.type", "machine.architecture"] }
 );
 
 /// Maximum number of alternative machine types listed.

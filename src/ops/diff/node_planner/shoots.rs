@@ -11,15 +11,16 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unr
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::analysis::uses::required_fields::changed_unreadable_field;
 use crate::base::deployment::ApplyMode;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::check::apply::KeptFields;
-use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
+use crate::gardener::apply::{ShootVersions, VersionField, field_at, has_unresolved_versions};
 use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::nodes::{
-    ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_hibernation,
+    ComparisonScope, PoolChange, PoolState, ProfileNodeSettings, ShootState, compare_hibernation,
     compare_pools, create_pools, delete_pools, find_removed_pools, list_maintenance_effects,
     requests_maintenance,
 };
@@ -295,6 +296,9 @@ fn plan_shoot<'a: 'm, 'm>(
         (Some(old), Some(new)) => {
             let [before, after] = updated_states([old, new], shoot.scope, catalogs, revisions);
             plan.pools = compare_pools(&before, &after, shoot.scope);
+            if before.is_hibernated() == after.is_hibernated() {
+                remove_unsized_pools(&mut plan.pools, new.content);
+            }
             if shoot.scope == ComparisonScope::Everything {
                 plan.removed_pools = find_removed_pools(&before, &after);
                 plan.hibernations = compare_hibernation(&before, &after, revisions.settings.now);
@@ -322,9 +326,30 @@ fn plan_shoot<'a: 'm, 'm>(
             plan.event = ShootEvent::Deleted(decide_deletion(shoot.item, export));
             plan.pools = delete_pools(&old.written_state());
         }
-        (None, new) => plan.pools = create_pools(&new?.written_state()),
+        (None, new) => {
+            plan.pools = create_pools(&new?.written_state());
+            remove_unsized_pools(&mut plan.pools, shoot.item);
+        }
     }
     Some(plan)
+}
+
+/// Leaves out the pools whose `maximum` is a placeholder, which would seem to have no nodes.
+fn remove_unsized_pools(pools: &mut Vec<PoolChange>, shoot: &DecodedObject<'_>) {
+    if shoot.unread.is_empty() {
+        return;
+    }
+    let workers = field_at(shoot.cursor(), "spec.provider.workers").list(|pool| pool);
+    let is_unsized = |pool: &&Cursor<'_>| {
+        let maximum = pool.field("maximum");
+        maximum.is_set() && maximum.integer().is_none()
+    };
+    let names = workers
+        .iter()
+        .filter(is_unsized)
+        .map(|pool| *pool.field("name").string());
+    let names: HashSet<&str> = names.collect();
+    pools.retain(|pool| !names.contains(pool.name.as_str()));
 }
 
 impl<'a> Candidate<'a> {
