@@ -179,14 +179,16 @@ pub fn report_error<'a>(
             &forbidden_profile_move::RULE,
             forbidden_profile_move::report(view, reason),
         ),
-        ShootErrorReason::KubernetesVersion { state, .. } => match state {
+        ShootErrorReason::KubernetesVersion {
+            state, supported, ..
+        } => match state {
             Some((state, _)) => (
                 &inactive_kubernetes_version::RULE,
-                inactive_kubernetes_version::report(view, *state)?,
+                inactive_kubernetes_version::report(view, *state, supported)?,
             ),
             None => (
                 &unknown_kubernetes_version::RULE,
-                unknown_kubernetes_version::report(view),
+                unknown_kubernetes_version::report(view, supported),
             ),
         },
         ShootErrorReason::UnreadableControlPlane => (

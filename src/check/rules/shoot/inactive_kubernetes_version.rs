@@ -14,6 +14,7 @@ rule!(
 pub(crate) fn report(
     view: &ErrorView<'_>,
     state: CurrentClassification<'_>,
+    supported: &[&str],
 ) -> Option<FindingBuilder> {
     let version = view
         .catalog()
@@ -29,7 +30,7 @@ pub(crate) fn report(
         view.profile_name(),
         versions::describe_state(state, Some(version), view.settings.now)
     );
-    let mut help = versions::describe_available(&versions::list_usable(view), view.settings.now);
+    let mut help = versions::describe_choices(view, supported);
     if view.old.is_none() {
         help.push_str(
             ". If the Shoot already exists, it can keep its version. To validate an update, pass \

@@ -1,3 +1,4 @@
+use crate::check::rules::shoot::versions::INACTIVE_VERSIONS;
 use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, edit, messages};
 
@@ -59,10 +60,7 @@ pub(crate) fn report(
         if expired.is_empty() {
             advice
         } else {
-            format!(
-                "{advice}. Avoid {}: expired or not released yet",
-                list(&expired)
-            )
+            format!("{advice}. {INACTIVE_VERSIONS}: {}", list(&expired))
         }
     } else {
         format!(

@@ -11,7 +11,7 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
-pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str]) -> FindingBuilder {
     let owner = view.pool_suffix();
     let message = format!(
         "{} does not have the Kubernetes version {}{owner}",
@@ -21,7 +21,7 @@ pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let usable = versions::list_usable(view);
     let intended =
         messages::unique_closest_match(view.value(), usable.iter().map(|entry| *entry.version));
-    let help = versions::describe_available(&usable, view.settings.now);
+    let help = versions::describe_choices(view, supported);
     let report = view
         .report(message)
         .help(format!("{}{help}", messages::did_you_mean(intended)));

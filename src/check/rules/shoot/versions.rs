@@ -74,8 +74,37 @@ pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<
     versions
 }
 
+/// Lists the usable versions. The others that the API server lists as `supported` follow, with the
+/// reason not to choose them.
+pub(super) fn describe_choices(view: &ErrorView<'_>, supported: &[&str]) -> String {
+    let (usable, now) = (list_usable(view), view.settings.now);
+    let is_active = |version: &&str| {
+        let entry = view
+            .catalog()
+            .and_then(|catalog| catalog.kubernetes(version));
+        entry.is_some_and(|entry| entry.classification_at(now).is_active())
+    };
+    let others = supported.iter().copied();
+    let (unreachable, inactive): (Vec<&str>, Vec<&str>) = others
+        .filter(|version| usable.iter().all(|entry| *entry.version != *version))
+        .partition(is_active);
+    let mut parts = vec![describe_available(&usable, now)];
+    for (versions, reason) in [
+        (unreachable, "Not reachable from the current version"),
+        (inactive, INACTIVE_VERSIONS),
+    ] {
+        if !versions.is_empty() {
+            parts.push(format!("{reason}: {}", messages::quoted_list(versions)));
+        }
+    }
+    parts.join(". ")
+}
+
+/// Introduces versions that the API server accepts in an update, but maintenance would replace.
+pub(super) const INACTIVE_VERSIONS: &str = "Expired or not released yet";
+
 /// Lists the available versions, marking previews.
-pub(super) fn describe_available(versions: &[&ExpirableVersion<'_>], now: Time) -> String {
+fn describe_available(versions: &[&ExpirableVersion<'_>], now: Time) -> String {
     if versions.is_empty() {
         return "the profile has no usable version".to_owned();
     }
