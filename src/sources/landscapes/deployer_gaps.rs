@@ -20,7 +20,7 @@ impl ManifestLoader<'_> {
             let other = revisions.get(1 - side).zip(inventories.get(1 - side));
             let other = other.map(|(other, inventory)| (other.tree, &**inventory));
             for deployer in &inventory.deployers {
-                let is_read = self.cache.flux_paths.contains(&deployer.file);
+                let is_read = self.cache.deployer_paths.contains(&deployer.file);
                 let has_inputs = |target: &String| {
                     has_file_in(&self.cache.loaded_paths, target)
                         || has_file_in(&self.cache.rendered_paths, target)
@@ -58,7 +58,7 @@ impl ManifestLoader<'_> {
         for name in &deployer.value_objects {
             for file in inventory.files_defining(name) {
                 if self.cache.missing_value_objects.contains(name)
-                    && !self.cache.flux_paths.contains(file)
+                    && !self.cache.deployer_paths.contains(file)
                     && self.base.is_some()
                     && self.has_changed_data(file)
                 {

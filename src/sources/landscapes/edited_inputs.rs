@@ -1,4 +1,4 @@
-//! Selects the changed files that feed a Gardener object through a renderer or through Flux.
+//! Selects the changed files that feed a Gardener object through a renderer or a deployer.
 
 use std::collections::HashSet;
 
@@ -39,7 +39,7 @@ pub(super) struct EditedInput {
 }
 
 impl ManifestLoader<'_> {
-    /// Returns whether a renderer or Flux makes a Gardener object from a file, in either revision.
+    /// Returns whether a renderer or a deployer makes a Gardener object from a file, in either revision.
     pub(crate) fn is_object_input(&self, path: &str, inventory: &SourceInventory) -> bool {
         let cache = &self.cache;
         let texts = || {
@@ -49,14 +49,14 @@ impl ManifestLoader<'_> {
         let is_about_gardener = |text: &String| {
             text.contains(GROUP) || names_gardener_kind(text) || contains_gardener_objects(text)
         };
-        let is_flux_input = inventory.deployers.iter().any(|deployer| {
+        let is_deployer_input = inventory.deployers.iter().any(|deployer| {
             deployer.file == path
                 || deployer.source_files.iter().any(|file| file == path)
                 || inventory
                     .value_object_files(deployer)
                     .any(|file| file == path)
         });
-        if is_flux_input && cache.flux_paths.contains(path) {
+        if is_deployer_input && cache.deployer_paths.contains(path) {
             return true;
         }
         if !cache.object_inputs.contains_key(path) {
@@ -106,7 +106,7 @@ impl ManifestLoader<'_> {
             .iter()
             .filter(|path| !head.contains(path))
             .filter(|path| {
-                cache.rendered_paths.contains(**path) || cache.flux_paths.contains(**path)
+                cache.rendered_paths.contains(**path) || cache.deployer_paths.contains(**path)
             })
             .map(|path| DeletedFile {
                 path,

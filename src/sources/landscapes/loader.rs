@@ -144,7 +144,7 @@ pub(super) struct LoaderCache {
     /// The paths that Helm read as values.
     pub values_paths: HashSet<String>,
     /// The paths that were read in order to follow a deployer.
-    pub flux_paths: HashSet<String>,
+    pub deployer_paths: HashSet<String>,
     /// The paths that a deployer passes over, with the reason.
     pub undeployed: BTreeMap<String, String>,
     pub outlines: HashMap<FileId, Rc<[DocumentOutline]>>,
@@ -634,7 +634,7 @@ impl<'a> ManifestLoader<'a> {
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
         let name_suffix = if is_helm { &suffix } else { "" };
-        // Clusters share a build, but each traces its values to its own Flux objects.
+        // Clusters share a build, but each traces its values to its own deployer objects.
         let path_suffix = if is_helm || !job.definitions.is_empty() {
             &suffix
         } else {

@@ -241,7 +241,7 @@ impl<'p, 'a> Prober<'p, 'a> {
             .extend(failures.map(|failure| failure.error));
         contents.paths.append(&mut cache.rendered_paths);
         contents.paths.append(&mut cache.loaded_paths);
-        contents.paths.extend(cache.flux_paths.drain());
+        contents.paths.extend(cache.deployer_paths.drain());
         contents
     }
 

@@ -107,17 +107,17 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             proposer.try_source(&name, source);
         }
     }
-    let flux_paths = proposer.loader.cache.flux_paths.clone();
+    let deployer_paths = proposer.loader.cache.deployer_paths.clone();
     for chart in inventory
         .charts
         .iter()
-        .filter(|chart| !flux_paths.contains(&chart.file))
+        .filter(|chart| !deployer_paths.contains(&chart.file))
     {
         proposer.try_chart(&inventory, chart);
     }
-    let mut rendered: HashSet<&str> = flux_paths.iter().map(String::as_str).collect();
+    let mut rendered: HashSet<&str> = deployer_paths.iter().map(String::as_str).collect();
     for root in inventory.root_kustomizations() {
-        if inventory.builds_gardener_objects(&tree, root) && !flux_paths.contains(&root.file) {
+        if inventory.builds_gardener_objects(&tree, root) && !deployer_paths.contains(&root.file) {
             let name = landscape_name(split_path(root.directory()).1);
             proposer.try_source(
                 &name,

@@ -73,7 +73,7 @@ impl ManifestLoader<'_> {
             .filter(|target| *target != path || !has_objects)
         {
             checked(&format!("is an input of `{}`", self.display_name(target)))
-        } else if cache.flux_paths.contains(path) && is_needed && !has_objects {
+        } else if cache.deployer_paths.contains(path) && is_needed && !has_objects {
             checked("is an input of a deployer")
         } else if (cache.loaded_paths.contains(path) || cache.consumers.contains_key(path))
             && has_objects

@@ -89,7 +89,7 @@ impl ManifestLoader<'_> {
                 || self.is_excluded(path)
                 || inventory.object_files.contains(*path)
                 || cache.rendered_paths.contains(*path)
-                || cache.flux_paths.contains(*path)
+                || cache.deployer_paths.contains(*path)
                 || cache.unchecked.contains_key(*path))
         });
         if changed.is_empty() {
@@ -98,7 +98,7 @@ impl ManifestLoader<'_> {
         let mut paths: Vec<&String> = inventory.foreign_templates.iter().chain(scripts).collect();
         paths.extend(&inventory.object_files);
         paths.retain(|path| {
-            !cache.flux_paths.contains(*path) && !cache.values_paths.contains(*path)
+            !cache.deployer_paths.contains(*path) && !cache.values_paths.contains(*path)
         });
         let mut templates: Vec<ForeignTemplate<'_>> = paths
             .into_iter()

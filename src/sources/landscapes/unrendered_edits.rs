@@ -263,7 +263,7 @@ impl EditAnalysis<'_, '_> {
             foreign.retain(|name| !own.contains(name));
             foreign
         };
-        self.loader.cache.flux_paths.contains(&input.path)
+        self.loader.cache.deployer_paths.contains(&input.path)
             && self.foreign_variables.get_or_init(find).contains(line.key)
     }
 

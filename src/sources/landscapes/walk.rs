@@ -130,7 +130,10 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         for loaded in walk.result.0.values() {
             let paths = &loaded.deployer_paths;
-            walk.loader.cache.flux_paths.extend(paths.iter().cloned());
+            walk.loader
+                .cache
+                .deployer_paths
+                .extend(paths.iter().cloned());
         }
         walk.result
     }
@@ -156,9 +159,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let (mut ready, mut waiting): (Vec<_>, Vec<_>) =
             pending.partition(|pending| self.find_missing(pending).is_empty());
         if ready.is_empty() {
-            let next = waiting
-                .iter()
-                .position(|pending| self.supplies(pending, &waiting));
+            let next = self.find_supplier(&waiting);
             ready.extend(next.map(|index| waiting.remove(index)));
         }
         if ready.is_empty() {
@@ -183,23 +184,28 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         ready
     }
 
-    /// Returns whether the targets of an object have the file of something that is still missing.
-    fn supplies(&self, pending: &PendingObject, waiting: &[PendingObject]) -> bool {
-        let Some(target) = pending.definition.targets.first() else {
-            return false;
-        };
-        let inputs = self.inventory.list_inputs(self.revision.tree, target);
-        let mut files = waiting.iter().flat_map(|other| {
-            let values = self.inventory.value_object_files(&other.definition);
-            values.chain(&other.definition.source_files)
+    /// Finds the object whose target has the file of something that is still missing.
+    fn find_supplier(&self, waiting: &[PendingObject]) -> Option<usize> {
+        let files = waiting.iter().flat_map(|pending| {
+            let values = self.inventory.value_object_files(&pending.definition);
+            values.chain(&pending.definition.source_files)
         });
-        let is_read = |file| {
+        let is_read = |file: &String| {
             self.result
                 .0
                 .values()
                 .any(|part| part.deployer_paths.contains(file))
         };
-        files.any(|file| !is_read(file) && inputs.contains(&file.as_str()))
+        let unread: HashSet<&str> = files
+            .filter(|file| !is_read(file))
+            .map(String::as_str)
+            .collect();
+        waiting.iter().position(|pending| {
+            pending.definition.targets.first().is_some_and(|target| {
+                let inputs = self.inventory.list_inputs(self.revision.tree, target);
+                inputs.iter().any(|file| unread.contains(file))
+            })
+        })
     }
 
     /// Takes the source objects that no unit creates from the closest file that defines them.
