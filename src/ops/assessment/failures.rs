@@ -10,6 +10,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::ops::changed_files::DELETED_IN_USE;
+use crate::ops::diff::NodeRisk;
 
 /// The errors and risks of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +35,7 @@ pub(crate) enum FailureKind {
 /// What a failure concerns.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FailureScope {
-    /// The kind and name of each object with an error.
+    /// The kind and name of each object with an error, or of each unit that deletes Shoots.
     pub objects: BTreeSet<(String, String)>,
     /// The profile entries that risks are about.
     pub entries: BTreeSet<EntryName>,
@@ -127,7 +128,15 @@ fn find_consequence<'a>(
             }
             (FailureKind::Risk(risk.kind), risk.pools.as_slice())
         }
-        ItemContent::NodeRisk(node) => (FailureKind::Risk(node.risk.kind()), node.pools.as_slice()),
+        ItemContent::NodeRisk(node) => {
+            if let NodeRisk::Handover(shoots) = &node.risk {
+                let unit = shoots[0].former_unit;
+                scope
+                    .objects
+                    .insert((unit.kind.to_owned(), unit.name.clone()));
+            }
+            (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
+        }
         _ => return None,
     };
     let landscape = assessment.policy.landscape;

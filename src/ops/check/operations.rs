@@ -7,6 +7,7 @@ use super::{CheckRequest, LintComparison};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
+use crate::base::coverage::NOT_APPLIED;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
 use crate::check::lint::lint_with_context;
@@ -45,6 +46,11 @@ impl LintComparison {
             sent.insert(name);
         }
         self.drop_missing_default_domains(diff);
+        // An edit that its deployer withholds today is sent once the deployer resumes.
+        let withheld = diff.notes.iter().filter(|note| note.rule == NOT_APPLIED);
+        let withheld: HashSet<_> = withheld.map(|note| note.subject.qualified()).collect();
+        let names = self.errors.iter().map(object_name);
+        sent.extend(names.filter(|(_, name)| withheld.contains(name)));
         let mut warnings = self.take_errors_of_other_requests(request, &sent);
         warnings.extend(find_creation_warnings(request, &added));
         // That warning guesses the name of the project.

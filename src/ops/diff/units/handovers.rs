@@ -1,10 +1,11 @@
 //! Finds what happens to objects whose unit changes, even if their manifests do not.
 
 use super::{ObjectForms, ObjectIndex, report};
-use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
 use crate::base::coverage::UNIT_CHANGED;
 use crate::base::finding::Finding;
+use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
 use crate::ops::diff::deletions::decide_deletion;
 use crate::ops::diff::objects::ComparedRevisions;
@@ -45,6 +46,25 @@ fn predict_deletion(handover: Handover<'_>, forms: ObjectForms<'_, '_>) -> Optio
     Some(decide_deletion(old, forms.export))
 }
 
+/// Whether a file that the change leaves alone defines an object of the base. If its name only comes
+/// from the deployer's values, removing those is the usual way to delete it.
+fn is_still_written(old: &DecodedObject<'_>, sources: &Sources) -> bool {
+    if !sources.has_revisions() || old.is_stored_state(sources) {
+        return false;
+    }
+    let (kind, _, name) = old.key();
+    let own = [old.file];
+    let files = old.source.rendered_from().unwrap_or(&own).iter();
+    let files = files.filter(|file| {
+        sources.change_of(**file).is_none() && sources.get(**file).text().contains(name)
+    });
+    let inputs: Vec<_> = files.map(|&file| InputFile { file, fault: None }).collect();
+    let files = parse_files(sources, &inputs);
+    let landscape = Landscape::new(&files);
+    let mut objects = landscape.items.iter();
+    objects.any(|item| item.object.kind == kind && *item.object.meta.name == name)
+}
+
 /// Returns the Shoots that can be deleted by renaming or removing their unit, or by moving them out.
 pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
     revisions: &ComparedRevisions<'a>,
@@ -69,7 +89,16 @@ pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
                 export: stored,
             })
         })?;
-        let item = forms.new.filter(|item| !item.object.meta.is_deleted())?;
+        let is_removed = sources.units.new.get(&handover.from.unit.id).is_none();
+        let abandoned = || {
+            forms
+                .old
+                .filter(|old| is_removed && is_still_written(old, sources))
+        };
+        let item = forms
+            .new
+            .or_else(abandoned)
+            .filter(|item| !item.object.meta.is_deleted())?;
         let definition = handover.to.unwrap_or(handover.from.unit).definition;
         let is_deleted = predict_deletion(handover, forms)? == DeletionOutcome::Confirmed;
         is_deleted.then(|| EndangeredShoot {

@@ -130,6 +130,9 @@ fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
         FailureKind::Rejected => format!("the API server would reject {objects}"),
         FailureKind::DeletedInUse => format!("the change deletes {objects} while still in use"),
         FailureKind::NewError => format!("the change adds an error to {objects}"),
+        FailureKind::Risk(RiskKind::ShootRenamed) if !scope.objects.is_empty() => {
+            format!("the change to {objects} can delete {shoots}")
+        }
         FailureKind::Risk(kind) => {
             let date = scope.first_date();
             let date = date.map(|date| format!(" after {}", date.date()));
