@@ -23,6 +23,10 @@
 #feature-gates:
 #  VersionClassificationLifecycle: true
 
+# Fields that your Gardener or its extensions have, but cpcap does not know.
+#extra-fields:
+#  Shoot: [spec.example]
+
 # Provider validation for `providerConfig`: own (the profile's `spec.type`), off, or a type.
 #provider-rules: own
 
