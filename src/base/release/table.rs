@@ -172,8 +172,6 @@ pub const CHANGES: &[ReleaseChange] = &[
     row(150, Introduces(RenewalOperations,
         "Adds the operations `renew-garden-access-secrets` and `renew-workload-identity-tokens`.")),
     row(152, SupportsKubernetes(32, 37)),
-    row(152, NotSimulated(
-        "Adds the `StrictAuditPolicyValidation` feature gate.")),
     stricter(154, Introduces(NginxIngressOffByDefault,
         "`DisableNginxIngressInShoot` is on by default.")),
     row(155, Introduces(MutableDomainsGate,

@@ -1,14 +1,19 @@
 //! What an assessment saw of a change. Only complete coverage permits a green verdict.
 
+use std::collections::HashSet;
+
 use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::base::coverage::CoverageGap;
+use crate::base::deployment::ExportSummary;
+use crate::base::model::object::ObjectKind;
+use crate::check::rules::schema::unknown_field;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::{self, RuleRole};
-use crate::ops::diff::OpenReason;
+use crate::ops::diff::{ChangeState, OpenReason};
 use crate::ops::duplicates::Duplicates;
 
 /// The answers to the coverage questions. There is no default: it is derived from an assessment.
@@ -63,6 +68,43 @@ impl Coverage {
 }
 
 impl Assessment<'_> {
+    /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
+    /// edited manifest, the API server may never have accepted it.
+    pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
+        let deployment = sources.deployment();
+        let objects = self.comparison.diff.objects.iter();
+        let edited: HashSet<_> = objects
+            .filter(|object| object.state == ChangeState::Changed)
+            .filter(|object| {
+                let count = |export: &ExportSummary| match object.item.object.kind {
+                    ObjectKind::Shoot => export.shoots,
+                    _ => export.profiles,
+                };
+                deployment.exports.iter().any(|export| count(export) > 0)
+            })
+            .map(|object| name_subject(object.item.subject()))
+            .collect();
+        for finding in findings {
+            let subject = name_subject(&finding.subject);
+            if finding.rule != unknown_field::RULE.name
+                || finding.severity != Severity::Warning
+                || !edited.contains(&subject)
+            {
+                self.add_findings(Category::Existing, [finding]);
+                continue;
+            }
+            if let Some(coverage) = &mut self.summary.coverage {
+                coverage.extend([RecordedGap {
+                    kind: CoverageGap::UnknownStoredState,
+                    subject,
+                    fails: false,
+                }]);
+            }
+            let message = format!("{}, but no stored object has it", finding.message);
+            self.add_findings(Category::Gap, [Finding { message, ..finding }]);
+        }
+    }
+
     pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
         for finding in duplicates.findings {
             if let Some(coverage) = &mut self.summary.coverage {
