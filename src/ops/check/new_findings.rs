@@ -103,7 +103,7 @@ impl LintComparison {
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);
         assessment.add_findings(Category::Blocker, self.blockers);
-        assessment.add_findings(Category::Existing, self.existing);
+        assessment.add_existing(self.existing, sources);
         assessment.summary.linted_objects = self.objects;
         assessment.summary.unlisted_findings = self.unlisted;
         assessment
