@@ -1,12 +1,12 @@
 //! Loads two revisions that the user's own tool has rendered: `check --rendered OLD NEW`.
 
 mod arguments;
+mod content;
 mod pairing;
 
 use std::path::{Path, PathBuf};
 
-use crate::base::model::object::GROUP;
-use crate::base::source::Sources;
+use crate::base::source::{Sources, Substitution};
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::ChangeReview;
 use crate::sources::flags::InputArgs;
@@ -85,6 +85,19 @@ fn read_output(
     if let Some(failure) = failures.first() {
         return Err(CliError::input(failure.to_string()));
     }
+    for input in &files {
+        let mut source = sources.get(input.file).clone();
+        if content::has_nested_object(source.text()) {
+            return Err(CliError::input(format!(
+                "--rendered: {} has a Gardener object inside another value; write the objects as \
+                 YAML documents or as a `List`",
+                source.name()
+            )));
+        }
+        // The output is final, so a remaining placeholder reaches the API server as text.
+        source.substitution = Substitution::Decryption;
+        sources.reuse(input.file, source);
+    }
     let output = RenderedOutput::new(&absolute, &files, sources);
     if !output.has_objects() {
         return Err(CliError::input(format!(
@@ -96,16 +109,16 @@ fn read_output(
     Ok(output)
 }
 
-/// Returns the directory if it has YAML or JSON files, and its manifests without an extension.
+/// Returns the directory if it has YAML or JSON files, and its manifests with other names.
 fn list_search_paths(directory: &Path, limit: u64, cwd: &Path) -> Vec<PathBuf> {
     let files = inputs::find_files(directory, cwd).unwrap_or_default();
-    let has_group = |path: &Path| {
+    let is_manifest = |path: &Path| {
         let bytes = inputs::read_path(path, limit);
-        bytes.is_ok_and(|bytes| memchr::memmem::find(&bytes, GROUP.as_bytes()).is_some())
+        bytes.is_ok_and(|bytes| content::is_manifest(path, &String::from_utf8_lossy(&bytes)))
     };
     let mut paths = Vec::new();
     for (name, path) in &files {
-        if path.extension().is_none() && path.is_file() && has_group(path) {
+        if !inputs::has_manifest_extension(path) && path.is_file() && is_manifest(path) {
             paths.push(PathBuf::from(name));
         }
     }
