@@ -294,7 +294,7 @@ fn plan_shoot<'a: 'm, 'm>(
     let export = stored.filter(|stored| stored.is_stored_state(revisions.sources));
     match (shoot.old, shoot.new) {
         (Some(old), Some(new)) => {
-            let [before, after] = updated_states([old, new], shoot.scope, catalogs, revisions);
+            let [before, after] = updated_states(shoot, [old, new], catalogs, revisions);
             plan.pools = compare_pools(&before, &after, shoot.scope);
             if before.is_hibernated() == after.is_hibernated() {
                 remove_unsized_pools(&mut plan.pools, new.content);
@@ -388,20 +388,26 @@ impl<'a> Candidate<'a> {
 
 /// Defaults both revisions of a Shoot as the API server does in an update.
 fn updated_states<'m>(
+    shoot: &Candidate<'_>,
     [old, new]: [ShootRevision<'m>; 2],
-    scope: ComparisonScope,
     catalogs: &[Catalogs<'m>; 2],
     revisions: &ComparedRevisions<'_>,
 ) -> [ShootState<'m>; 2] {
     let [stored, sent] = [old, new].map(|side| Shoot::read(side.content.cursor()));
     let profiles = [old.catalog(&catalogs[0]), new.catalog(&catalogs[1])];
-    let keeps_omitted = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
+    // An apply deletes a version that the previous manifest had, so the highest one is selected.
+    let omits_version =
+        |manifest: &DecodedObject<'_>| Shoot::read(manifest.cursor()).kubernetes_version.is_empty();
+    let keeps_omitted = || {
+        revisions.sources.deployment().apply_mode != ApplyMode::Replace
+            && shoot.old_manifest.is_none_or(omits_version)
+    };
     let apply = |profile: ProfileAvailability<'_, 'm>| {
         if has_full_versions(&sent) {
             return new.state(&sent);
         }
         let mut sent = sent.clone();
-        if keeps_omitted && sent.kubernetes_version.is_empty() {
+        if sent.kubernetes_version.is_empty() && keeps_omitted() {
             let stored = default_shoot(&stored, profiles[0]).shoot;
             sent.kubernetes_version.value = *stored.kubernetes_version;
         }
@@ -413,7 +419,7 @@ fn updated_states<'m>(
         };
         new.state(&admit_shoot(&sent, request).shoot)
     };
-    let before = match scope {
+    let before = match shoot.scope {
         ComparisonScope::Everything if has_full_versions(&stored) => old.state(&stored),
         ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles[0]).shoot),
         // What the next apply does even without the profile change is not its effect.
