@@ -154,6 +154,8 @@ fn may_be_cidr(pattern: &str) -> bool {
     };
     let is_ipv4 = address.contains('.') && !address.contains(':');
     let exceeds = |text: &str, limit: u32| text.parse().is_ok_and(|number: u32| number > limit);
-    !exceeds(length, if is_ipv4 { 32 } else { 128 })
-        && !(is_ipv4 && address.split('.').any(|octet| exceeds(octet, 255)))
+    match is_ipv4 {
+        true => !exceeds(length, 32) && address.split('.').all(|octet| !exceeds(octet, 255)),
+        false => !exceeds(length, 128),
+    }
 }

@@ -359,15 +359,9 @@ fn analyze_pairs<T>(
             &[]
         }
         ComparisonExtent::Change => {
-            let mut review = PlaceholderReview::new(&recreated, &exports);
-            review.report_literal_placeholders(pairs, &mut rejected, &mut gaps.notes);
-            open.extend(find_unreadable_values(
-                pairs,
-                &compared,
-                &rejected,
-                Some(&mut review),
-            ));
-            review.report_unknown_values(pairs, &rejected, &mut gaps);
+            let review = PlaceholderReview::new(&recreated, &exports);
+            let unknown = review_values(review, pairs, &compared, &mut rejected, &mut gaps);
+            open.extend(unknown);
             &rejected
         }
     };
@@ -378,17 +372,12 @@ fn analyze_pairs<T>(
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
     let sides = shoot_profiles.as_ref().zip(shoot_matchers.as_ref());
-    let now = settings.now;
     let sides = sides.map(|(profiles, matchers)| {
-        [0, 1].map(|i| ReferencedProfiles::new(profiles[i], &matchers[i], now))
+        [0, 1].map(|i| ReferencedProfiles::new(profiles[i], &matchers[i], settings.now))
     });
     let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
-    let nodes = NodePlan::new(
-        &recreated.exclude_from(pairs),
-        &compared,
-        &exports,
-        &rejected,
-    );
+    let planned = recreated.exclude_from(pairs);
+    let nodes = NodePlan::new(&planned, &compared, &exports, &rejected);
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, &compared);
@@ -398,12 +387,10 @@ fn analyze_pairs<T>(
     }
 
     gaps.append(paired.pairing_gaps);
-    gaps.append(stored_coverage::find_missing_shoots(
-        pairs, &exports, shared, sources,
-    ));
-    gaps.append(unseen_shoots::find_unseen_users(
-        pairs, &objects, &details, &compared, &rejected,
-    ));
+    let missing = stored_coverage::find_missing_shoots(pairs, &exports, shared, sources);
+    gaps.append(missing);
+    let unseen = unseen_shoots::find_unseen_users(pairs, &objects, &details, &compared, &rejected);
+    gaps.append(unseen);
     let assumptions = stored_coverage::report_outdated_exports(&outdated, &exports, pairs);
     gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
@@ -436,6 +423,20 @@ fn analyze_pairs<T>(
     };
     comparison.locate_in_sources(sources);
     consume(&comparison, prediction.existing)
+}
+
+/// Accounts for the placeholders in a change, and returns the questions that they leave open.
+fn review_values<'a>(
+    mut review: PlaceholderReview<'_, 'a>,
+    pairs: &[ObjectPair<'a>],
+    compared: &ComparedRevisions<'a>,
+    rejected: &mut Vec<Finding>,
+    gaps: &mut InputGaps,
+) -> Vec<OpenQuestion> {
+    review.report_literal_placeholders(pairs, rejected, &mut gaps.notes);
+    let open = find_unreadable_values(pairs, compared, rejected, Some(&mut review));
+    review.report_unknown_values(pairs, rejected, gaps);
+    open
 }
 
 /// Whether the verdict depends on knowing every user of the changed profiles.

@@ -19,6 +19,11 @@ const OTHER: CodeDescription = row(
 
 const CODES: &[CodeDescription] = &[
     row(
+        "check/changed-object",
+        "An object that Shoots depend on is added or modified.",
+        "Check that the change is intended for each of those Shoots.",
+    ),
+    row(
         "check/deleted-in-use",
         "An object is deleted while it is in use.",
         "Change the Shoots and NamespacedCloudProfiles that use it first. For a profile, `cpcap uses` lists them.",

@@ -421,6 +421,10 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                 let ran = dir.run(line);
                 let output = format!("{}{}", ran.stdout, ran.stderr);
                 let is_reported = match line[0] {
+                    // An unknown field that the base has does not make the base unreadable.
+                    "diff" if odd == &faulty && line[1] == "x.yaml" => {
+                        ran.stdout.contains("change/removed-in-use")
+                    }
                     "diff" => {
                         ran.stdout.contains("Could not be checked")
                             || output.contains("cannot be read")

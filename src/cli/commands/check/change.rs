@@ -112,7 +112,7 @@ impl LoadedChange {
             }
         }
         let base_config = workspace.base_config.take();
-        output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
+        output::reject_overwriting_inputs(destinations, &old, &cwd)?;
 
         let config_name = reader.config().map_or(NAME, |config| config.name());
         let mut add_policy_change = |file: &str, description: String| {

@@ -16,7 +16,7 @@ use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::path::FieldPath;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership};
+use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml::YamlDocument;
 use crate::check::apply::KeptFields;
@@ -122,7 +122,7 @@ impl<'a> UnitEffects<'a> {
         let stored = objects.exports.iter().chain(&objects.shared.items);
         let stored = stored.filter(|item| item.is_stored_state(sources));
         let exported_scopes: HashSet<_> = stored.map(find_scope).collect();
-        let old_members = units.old.iter().flat_map(|old| old.memberships());
+        let old_members = units.old.iter().flat_map(RevisionUnits::memberships);
         let mut seen = HashSet::new();
         for key in units
             .new

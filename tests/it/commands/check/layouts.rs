@@ -87,7 +87,7 @@ impl Layout {
     fn write_profile(self, dir: &Dir, landscape: &str, profile: &str) {
         match self {
             Self::Plain | Self::Rendered => {
-                dir.write(&format!("{landscape}/profile.yaml"), profile)
+                dir.write(&format!("{landscape}/profile.yaml"), profile);
             }
             Self::Kustomize => {
                 dir.write("base/profile.yaml", fixture("profile.yaml"));

@@ -31,21 +31,33 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
     described
 }
 
+fn locate_entry<'a>(
+    context: ReportContext<'_>,
+    category: Category,
+    object: &'a DecodedObject<'a>,
+    place: Place,
+    anchor: &str,
+    text: String,
+) -> NodeEntry<'a> {
+    NodeEntry {
+        entry: ReportEntry {
+            location: context.location(Some(place)),
+            ..ReportEntry::new(category, object_name(object), text)
+        },
+        object,
+        place,
+        anchor: anchor.to_owned(),
+    }
+}
+
 fn describe_effect<'a>(
     context: ReportContext<'_>,
     category: Category,
     assessed: &AssessedNodeRisk<'a>,
 ) -> NodeEntry<'a> {
-    let locate =
-        |object: &'a DecodedObject<'a>, place: Place, anchor: &str, text: String| NodeEntry {
-            entry: ReportEntry {
-                location: context.location(Some(place)),
-                ..ReportEntry::new(category, object_name(object), text)
-            },
-            object,
-            place,
-            anchor: anchor.to_owned(),
-        };
+    let locate = |object: &'a DecodedObject<'a>, place: Place, anchor: &str, text: String| {
+        locate_entry(context, category, object, place, anchor, text)
+    };
     // An entry about any number of Shoots lists them, instead of having one as its heading.
     let summarize = |first: &'a ShootPlan<'a>, place: Place, anchor: &str, text: String| {
         let mut described = locate(first.item, place, anchor, text);
@@ -129,12 +141,8 @@ fn describe_effect<'a>(
             described
         }
         NodeRisk::Handover(shoots) => {
-            let mut described = locate(
-                shoots[0].item,
-                shoots[0].place,
-                "",
-                describe_handover(shoots),
-            );
+            let text = describe_handover(shoots);
+            let mut described = locate(shoots[0].item, shoots[0].place, "", text);
             let entry = &mut described.entry;
             entry.object.clear();
             if shoots.len() > 1 {
