@@ -6,11 +6,12 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::schema::{self, Shape, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
+use crate::base::model::shape::{ShapeKind, ShapeProblem, has_shape};
 use crate::base::model::spelling::near_miss;
 use crate::base::release::{GardenerRelease, ReleaseEffect};
 use crate::base::source::Span;
 use crate::base::yaml::{MappingEntry, NodeValue};
+use crate::gardener::misplaced_fields::{LocatedField, TypedPath, find_adjacent_field};
 use crate::gardener::release_fields::find_field_change;
 use crate::gardener::renamed_fields::find_rename;
 
@@ -67,19 +68,31 @@ impl UnknownField {
 
     /// The names of the fields that may stand next to this one.
     pub(crate) fn known_siblings(&self) -> impl Iterator<Item = &'static str> + use<> {
-        let parent = self.path.parent().unwrap_or_default();
-        let mut steps = parent.below(&self.section.path).unwrap_or_default().iter();
-        let root = Shape::Object(self.section.schema);
-        let owner = steps.try_fold(root, |shape, step| match shape {
-            Shape::Object(owner) => Some(owner.field(step.name()?)?.shape),
-            Shape::List(inner) | Shape::Map(inner) => Some(*inner),
-            _ => None,
-        });
-        let fields = match owner {
-            Some(Shape::Object(owner)) => owner.fields,
-            _ => &[],
-        };
+        let owner = self.list_owners().and_then(|mut owners| owners.pop());
+        let fields = owner.map_or(&[][..], |owner| owner.object_type.fields);
         fields.iter().map(|field| field.name)
+    }
+
+    /// The objects of its section that enclose the field, outermost first.
+    fn list_owners(&self) -> Option<Vec<TypedPath>> {
+        let steps = self.path.steps();
+        let (mut shape, mut owners) = (Some(Shape::Object(self.section.schema)), Vec::new());
+        for (depth, step) in steps
+            .iter()
+            .enumerate()
+            .skip(self.section.path.steps().len())
+        {
+            shape = match shape? {
+                Shape::Object(object_type) => {
+                    let path = FieldPath::of(&steps[..depth]);
+                    owners.push(TypedPath { path, object_type });
+                    object_type.field(step.name()?).map(|field| field.shape)
+                }
+                Shape::List(inner) | Shape::Map(inner) => Some(*inner),
+                _ => return None,
+            };
+        }
+        Some(owners)
     }
 
     /// Whether the field is close enough to take the place of a missing one at `path`.
@@ -156,7 +169,7 @@ impl FieldClassifier<'_> {
             FieldStanding::Confirmed
         } else if self.is_mistake(field) {
             FieldStanding::Rejected
-        } else if self.release.is_newer_than_known() {
+        } else if self.release.is_newer_than_known() && !self.is_misplaced(field) {
             FieldStanding::MaybeNewer
         } else if self.evidence.is_in_base(&identity) {
             FieldStanding::InBase
@@ -195,7 +208,7 @@ impl FieldClassifier<'_> {
             Some(_) => "your version of the extension",
             None => "your Gardener",
         };
-        let alternative = match is_newer {
+        let alternative = match is_newer || self.is_misplaced(field) {
             true => "",
             false => ", or set a newer `gardener-version`",
         };
@@ -206,13 +219,42 @@ impl FieldClassifier<'_> {
         ))
     }
 
+    /// Returns the path of a known field nearby that has the same name and accepts the value.
+    pub(crate) fn find_intended_path(&self, field: &UnknownField) -> Option<FieldPath> {
+        let owners = field.list_owners().filter(|_| !field.is_one_of_many)?;
+        let (owner, outer) = owners.split_last()?;
+        let (tree, name) = (self.object.tree(), field.name());
+        let value = field.path.find_node(tree, self.object.node()?)?;
+        let accepts_value = |known: &LocatedField| has_shape(tree, value, &known.field.shape);
+        // Further away, only a structure is evidence: names such as `type` and `kind` are everywhere.
+        let distant = || {
+            let ancestors = outer.iter().skip(1).rev();
+            let mut known = ancestors.filter_map(|ancestor| ancestor.locate(name));
+            known.find(|known| {
+                matches!(
+                    known.field.shape,
+                    Shape::Object(_) | Shape::List(Shape::Object(_))
+                ) && accepts_value(known)
+            })
+        };
+        let adjacent = find_adjacent_field(owner, outer.last(), name).filter(accepts_value);
+        adjacent.or_else(distant).map(|known| known.path)
+    }
+
+    /// Extensions move fields between their versions, and so may a release that is not described.
+    fn is_misplaced(&self, field: &UnknownField) -> bool {
+        field.section.extension.is_none()
+            && !self.release.is_newer_than_described()
+            && self.find_intended_path(field).is_some()
+    }
+
     /// Only controllers write the status of an object that has a UID.
     fn is_exported_status(&self, field: &UnknownField) -> bool {
         field.path.after(["status"]).is_some()
             && self.object.field("metadata").field("uid").is_set()
     }
 
-    /// Whether the field is a known one that is misspelled, outdated or misplaced beyond doubt.
+    /// Whether the field is a known one that is misspelled, outdated or unwrapped beyond doubt.
     fn is_mistake(&self, field: &UnknownField) -> bool {
         if !field.has_plausible_name() || find_rename(field.owner, field.name()).is_some() {
             return true;

@@ -10,6 +10,7 @@ pub mod maintenance;
 pub mod matching;
 #[doc(hidden)]
 pub mod merge;
+pub(crate) mod misplaced_fields;
 pub(crate) mod nodes;
 #[doc(hidden)]
 pub mod provider;

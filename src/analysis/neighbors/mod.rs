@@ -10,7 +10,7 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 
-use object::{InputObject, SHOOT, has_placeholder, list_objects, literal};
+use object::{CONFIG_MAP, InputObject, SHOOT, has_placeholder, list_objects, literal};
 use references::ShootReference;
 
 /// Objects, sorted by kind, name and namespace.
@@ -68,7 +68,15 @@ impl<'a> ObjectIndex<'a> {
         let mut found = self.find(kind, shoot.namespace, name).to_vec();
         if !shoot.namespace.is_empty() {
             let unplaced = self.find(kind, "", name).iter();
-            found.extend(unplaced.filter(|object| object.is_deployed_with(shoot)));
+            found.extend(
+                unplaced
+                    .clone()
+                    .filter(|object| object.is_deployed_with(shoot)),
+            );
+            // A wrong guess would blame a valid binding, but an invalid ConfigMap is invalid anywhere.
+            if found.is_empty() && kind == CONFIG_MAP && !shoot.source.is_stored() {
+                found.extend(unplaced.filter(|object| object.shares_directory(shoot)));
+            }
         }
         found
     }

@@ -1,5 +1,7 @@
 //! An object of any kind, read without decoding it.
 
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
@@ -29,6 +31,15 @@ const GROUPS: [(&str, &str); 7] = [
     (PROJECT, "core.gardener.cloud"),
     (CONTROLLER_REGISTRATION, "core.gardener.cloud"),
     (OPERATOR_EXTENSION, "operator.gardener.cloud"),
+];
+
+/// The fields whose edits reach no Shoot.
+const DESCRIPTIVE_FIELDS: [&str; 5] = [
+    "apiVersion",
+    "metadata",
+    "spec.description",
+    "spec.purpose",
+    "status",
 ];
 
 /// A manifest or a stored object.
@@ -177,6 +188,36 @@ impl<'a> InputObject<'a> {
 
     pub(crate) fn has_same_content(self, other: InputObject<'_>) -> bool {
         self.is_readable == other.is_readable && self.cursor().same_as(other.cursor())
+    }
+
+    /// Lists the fields that differ from `old`, unless they only describe the object.
+    pub(crate) fn list_effective_edits(self, old: InputObject<'a>) -> Vec<String> {
+        let list_changed = |old: Cursor<'a>, new: Cursor<'a>| {
+            let keys = [old, new].into_iter();
+            let keys = keys.flat_map(|map| map.map(|key, _| key.value).value);
+            keys.filter(|key| !old.field(key).same_as(new.field(key)))
+                .collect::<BTreeSet<_>>()
+        };
+        let mut paths = Vec::new();
+        for key in list_changed(old.cursor(), self.cursor()) {
+            if matches!(key, "data" | "spec") {
+                let names = list_changed(old.get(key), self.get(key));
+                paths.extend(names.iter().map(|name| format!("{key}.{name}")));
+            } else {
+                paths.push(key.to_owned());
+            }
+        }
+        paths.retain(|path| !DESCRIPTIVE_FIELDS.contains(&path.as_str()));
+        paths
+    }
+
+    /// Whether both are plain files in one directory.
+    pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
+        let (own, other) = (self.source.path(), other.source.path());
+        [own, other]
+            .into_iter()
+            .all(|path| strip_object_label(path) == path)
+            && Path::new(own).parent() == Path::new(other).parent()
     }
 
     /// Whether both are in one file, or in the output of one chart or kustomization.

@@ -105,6 +105,13 @@ pub fn check_at(
     check_object(tree, object, root, path, false)
 }
 
+/// Whether a value would decode in a field of this shape.
+pub(crate) fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
+    let mut checker = ShapeChecker::new(tree, false);
+    checker.value(node, None, shape, &Path::ROOT);
+    checker.problems.is_empty()
+}
+
 fn check_object(
     tree: &Tree<'_>,
     object: NodeId,
@@ -112,12 +119,7 @@ fn check_object(
     path: &Path<'_>,
     preview: bool,
 ) -> Vec<ShapeProblem> {
-    let mut checker = ShapeChecker {
-        tree,
-        problems: Vec::new(),
-        unknown: HashSet::new(),
-        preview,
-    };
+    let mut checker = ShapeChecker::new(tree, preview);
     checker.value(object, None, &Shape::Object(root), path);
     checker.problems
 }
@@ -134,7 +136,16 @@ struct ShapeChecker<'a> {
 /// The number of distinct unknown field names per object that get spelling suggestions.
 const MAX_SUGGESTED_NAMES: usize = 100;
 
-impl ShapeChecker<'_> {
+impl<'a> ShapeChecker<'a> {
+    fn new(tree: &'a Tree<'a>, preview: bool) -> Self {
+        Self {
+            tree,
+            problems: Vec::new(),
+            unknown: HashSet::new(),
+            preview,
+        }
+    }
+
     #[inline(always)]
     fn value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
         // Most values are strings in string fields.

@@ -30,6 +30,29 @@ impl LintComparison {
     }
 }
 
+/// Passes on the warnings of the API server. They change no verdict, because it repeats them for
+/// every update of an object.
+pub(super) fn add_server_warnings(
+    assessment: &mut Assessment<'_>,
+    result: &DryRunResult,
+    sources: &Sources,
+) {
+    for warning in &result.warnings {
+        let message = format!("the API server accepted the dry run, but warns: {warning}");
+        let mut note = build_note(result, message);
+        SourceMap::new(sources).relocate(&mut note);
+        assessment.add_findings(Category::Advice, [note]);
+    }
+}
+
+fn build_note(result: &DryRunResult, message: String) -> Finding {
+    let (code, place) = (DRY_RUN_ACCEPTED, result.place);
+    Finding {
+        subject: result.subject.clone(),
+        ..Finding::without_rule(code, Severity::Note, Origin::Change, place, message)
+    }
+}
+
 /// Says so if the server accepts what cpcap expected it to reject.
 pub(super) fn add_disagreement(
     assessment: &mut Assessment<'_>,
@@ -50,17 +73,9 @@ pub(super) fn add_disagreement(
         1 => "the API server accepted the dry run, which overrules this error of cpcap",
         _ => "the API server accepted the dry run, which overrules these errors of cpcap",
     };
-    let (severity, message) = (Severity::Note, message.to_owned());
     let mut note = Finding {
-        subject: result.subject.clone(),
         related: result.overruled.iter().map(describe).collect(),
-        ..Finding::without_rule(
-            DRY_RUN_ACCEPTED,
-            severity,
-            Origin::Change,
-            result.place,
-            message,
-        )
+        ..build_note(result, message.to_owned())
     };
     SourceMap::new(sources).relocate(&mut note);
     if result.lacks_forecast {

@@ -48,7 +48,7 @@ pub(crate) struct CheckRequest<'a> {
 pub(crate) struct ChangeFindings {
     lint: LintComparison,
     /// One for each changed object of another kind that a Shoot depends on.
-    neighbor_edits: Vec<(Category, Finding)>,
+    neighbor_edits: Vec<neighbors::NeighborChange>,
     /// The names of the unread files that a Shoot may depend on, each with its finding.
     unread_files: Vec<(String, Finding)>,
     /// One for each changed object, if there was a dry run.
@@ -59,7 +59,7 @@ impl ChangeFindings {
     /// The files with a changed object of another kind that a Shoot depends on.
     pub(crate) fn list_neighbor_files(&self) -> impl Iterator<Item = FileId> {
         let edits = self.neighbor_edits.iter();
-        edits.map(|(_, finding)| finding.place.file)
+        edits.map(|edit| edit.finding.place.file)
     }
 
     /// Assesses the change together with these findings.
@@ -73,16 +73,9 @@ impl ChangeFindings {
         let failing: BTreeSet<_> = errors.map(|error| error.subject.clone()).collect();
         let mut assessment = self.lint.assess(comparison, sources, policy);
         assessment.summary.changed_objects += self.neighbor_edits.len();
-        for (category, finding) in self.neighbor_edits {
-            let subject = &finding.subject;
-            if category == Category::Gap {
-                let name = format!("{} {}", subject.kind(), subject.qualified());
-                let summary = &mut assessment.summary;
-                summary.record_gap(CoverageGap::UndeterminedValue, name);
-            }
-            if category != Category::Routine || !failing.contains(subject) {
-                assessment.add_findings(category, [finding]);
-            }
+        for edit in self.neighbor_edits {
+            let is_failing = failing.contains(&edit.finding.subject);
+            edit.add_to(&mut assessment, is_failing);
         }
         for (name, mut finding) in self.unread_files {
             SourceMap::new(sources).relocate(&mut finding);
@@ -91,6 +84,7 @@ impl ChangeFindings {
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);
+            dry_run::add_server_warnings(&mut assessment, result, sources);
         }
         assessment
     }

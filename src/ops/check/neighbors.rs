@@ -12,8 +12,9 @@ use crate::analysis::neighbors::references::{
 };
 use crate::analysis::neighbors::{Neighbors, ObjectIndex};
 use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::ops::assessment::Category;
+use crate::ops::assessment::{Assessment, Category};
 use crate::ops::changed_files::DELETED_IN_USE;
 
 /// The code of a changed object that could not be checked.
@@ -24,8 +25,12 @@ const MAX_NAMES: usize = 3;
 /// How a change affects an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum NeighborEdit<'a> {
+    /// It is added or modified, but has no namespace, so the Shoot may mean a namesake.
+    Unplaced,
     Added,
     Modified,
+    /// A Project no longer has the Shoot's namespace.
+    Moved,
     Removed,
     /// A registration loses the extension type of this name.
     Unregistered(&'a str),
@@ -35,17 +40,43 @@ enum NeighborEdit<'a> {
 #[derive(Clone, Copy)]
 struct Dependency<'a> {
     object: InputObject<'a>,
+    /// The object in the base.
+    old: Option<InputObject<'a>>,
     edit: NeighborEdit<'a>,
     /// What the object is to the Shoot.
     role: &'static str,
     shoot: InputObject<'a>,
 }
 
+/// The report's item for a changed object that Shoots depend on.
+pub(super) struct NeighborChange {
+    category: Category,
+    gap: Option<CoverageGap>,
+    pub finding: Finding,
+}
+
+impl NeighborChange {
+    /// `is_failing` says whether the object has an error already.
+    pub(super) fn add_to(self, assessment: &mut Assessment<'_>, is_failing: bool) {
+        let is_unanalyzed = self.gap == Some(CoverageGap::UnanalyzedField);
+        if is_failing && (is_unanalyzed || self.category == Category::Routine) {
+            return;
+        }
+        if let Some(gap) = self.gap {
+            let subject = &self.finding.subject;
+            let prefix = if is_unanalyzed { "the change to " } else { "" };
+            let name = format!("{prefix}{} {}", subject.kind(), subject.qualified());
+            assessment.summary.record_gap(gap, name);
+        }
+        assessment.add_findings(self.category, [self.finding]);
+    }
+}
+
 /// Returns one item for each changed object that a Shoot depends on.
 pub(super) fn list_changed_neighbors(
     neighbors: &Neighbors<'_>,
     request: CheckRequest<'_>,
-) -> Vec<(Category, Finding)> {
+) -> Vec<NeighborChange> {
     let Some(base) = &neighbors.base else {
         return Vec::new();
     };
@@ -62,10 +93,12 @@ pub(super) fn list_changed_neighbors(
     let by_object = by_object.map(|dependency| (dependency.object.id(), dependency));
     let map = SourceMap::new(neighbors.sources);
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
-        let (category, mut finding) = describe_edit(neighbors, &users)?;
-        map.relocate(&mut finding);
-        let is_denied = category == Category::Warning && request.deny <= Severity::Warning;
-        Some((if is_denied { Category::Error } else { category }, finding))
+        let mut change = describe_edit(neighbors, &users)?;
+        map.relocate(&mut change.finding);
+        if change.category == Category::Warning && request.deny <= Severity::Warning {
+            change.category = Category::Error;
+        }
+        Some(change)
     };
     group_by_key(by_object)
         .into_iter()
@@ -108,10 +141,15 @@ fn find_references<'a>(
                     }
                     (old, NeighborEdit::Removed)
                 }
-                _ => continue,
+                (None, None) => match find_unplaced(manifests, base, shoot, reference) {
+                    Some(new) => (new, NeighborEdit::Unplaced),
+                    None => continue,
+                },
+                (None, Some(_)) => continue,
             };
             found.push(Dependency {
                 object,
+                old,
                 edit,
                 role: reference.role(),
                 shoot,
@@ -119,6 +157,30 @@ fn find_references<'a>(
         }
     }
     found
+}
+
+/// Finds a changed object without a namespace that has the name which a Shoot refers to.
+fn find_unplaced<'a>(
+    manifests: &ObjectIndex<'a>,
+    base: &ObjectIndex<'a>,
+    shoot: InputObject<'a>,
+    reference: ShootReference,
+) -> Option<InputObject<'a>> {
+    let name = literal(shoot.get(reference.path()))?;
+    let mut unplaced = manifests.find(reference.kind(), "", name).iter().copied();
+    let changed = unplaced.find(|new| {
+        base.counterpart(*new)
+            .is_none_or(|old| !new.list_effective_edits(old).is_empty())
+    });
+    changed.filter(|_| manifests.candidates(shoot, reference).is_empty())
+}
+
+/// Whether a Shoot is in the namespace of a Project.
+fn is_member(shoot: InputObject<'_>, project: InputObject<'_>) -> bool {
+    match literal(project.get("spec.namespace")) {
+        Some(namespace) => shoot.namespace == namespace,
+        None => shoot.namespace.strip_prefix("garden-") == Some(project.name),
+    }
 }
 
 /// Finds the changed Projects and registrations.
@@ -139,22 +201,23 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
         .partition(|(object, _)| object.kind == PROJECT);
     let mut found = Vec::new();
     for (object, edit) in projects {
-        let namespace = literal(object.get("spec.namespace"));
-        let is_member = |shoot: &InputObject<'a>| match namespace {
-            Some(namespace) => shoot.namespace == namespace,
-            None => shoot.namespace.strip_prefix("garden-") == Some(object.name),
-        };
-        found.extend(
-            neighbors
-                .shoots()
-                .filter(is_member)
-                .map(|shoot| Dependency {
-                    object,
-                    edit,
-                    role: "project",
-                    shoot,
-                }),
-        );
+        let old = base.counterpart(object);
+        let has_namespace = object.is_readable && literal(object.get("spec.namespace")).is_some();
+        for shoot in neighbors.shoots() {
+            let edit = match old {
+                _ if is_member(shoot, object) => edit,
+                Some(old) if is_member(shoot, old) && has_namespace => NeighborEdit::Moved,
+                Some(old) if is_member(shoot, old) => edit,
+                _ => continue,
+            };
+            found.push(Dependency {
+                object,
+                old,
+                edit,
+                role: "project",
+                shoot,
+            });
+        }
     }
     found.extend(find_extension_users(neighbors, base, &registrations));
     found
@@ -197,6 +260,7 @@ fn find_extension_users<'a>(
             };
             found.push(Dependency {
                 object: *object,
+                old: base.counterpart(*object),
                 edit,
                 role: "registration of an extension",
                 shoot,
@@ -210,7 +274,7 @@ fn find_extension_users<'a>(
 fn describe_edit(
     neighbors: &Neighbors<'_>,
     dependencies: &[Dependency<'_>],
-) -> Option<(Category, Finding)> {
+) -> Option<NeighborChange> {
     let worst = dependencies.iter().max_by_key(|user| user.edit)?;
     let (object, role) = (worst.object, worst.role);
     let users = dependencies.iter().filter(|user| user.edit == worst.edit);
@@ -224,6 +288,13 @@ fn describe_edit(
                 .iter()
                 .any(|text| has_placeholder(object.cursor(), text))
     };
+    let fields = worst.old.map(|old| object.list_effective_edits(old));
+    let fields: Vec<_> = fields
+        .iter()
+        .flatten()
+        .map(|path| quoted(path).to_string())
+        .collect();
+    let mut gap = None;
     let (category, code, message) = match worst.edit {
         NeighborEdit::Removed => (
             Category::Error,
@@ -242,13 +313,33 @@ fn describe_edit(
                 quoted(name)
             ),
         ),
-        _ if !object.is_readable || is_templated() => (
-            Category::Gap,
-            UNREAD_OBJECT,
-            format!(
-                "the {role} of {shoots} has a placeholder or a syntax error, and was not fully checked"
-            ),
+        NeighborEdit::Moved => (
+            Category::Error,
+            CHANGED_OBJECT,
+            format!("`spec.namespace` changes, but the old namespace still has {shoots}"),
         ),
+        NeighborEdit::Unplaced => {
+            gap = Some(CoverageGap::UndeterminedValue);
+            let message = format!(
+                "it may be the {role} of {shoots}, but has no namespace, and was not checked"
+            );
+            (Category::Gap, MISSING_NAMESPACE, message)
+        }
+        _ if !object.is_readable || is_templated() => {
+            gap = Some(CoverageGap::UndeterminedValue);
+            let message = format!(
+                "the {role} of {shoots} has a placeholder or a syntax error, and was not fully checked"
+            );
+            (Category::Gap, UNREAD_OBJECT, message)
+        }
+        NeighborEdit::Modified if !fields.is_empty() => {
+            gap = Some(CoverageGap::UnanalyzedField);
+            let message = format!(
+                "it is the {role} of {shoots}, and the effect of changing {} was not analyzed",
+                join_truncated(&fields, MAX_NAMES - 1, MAX_NAMES)
+            );
+            (Category::Gap, CHANGED_OBJECT, message)
+        }
         NeighborEdit::Added => (
             Category::Routine,
             CHANGED_OBJECT,
@@ -264,12 +355,25 @@ fn describe_edit(
         Category::Error => Severity::Error,
         _ => Severity::Warning,
     };
-    let help = "change the Shoots first. If it is deployed from elsewhere now, add a copy to the \
-                paths under `with` in .cpcap.yaml";
+    let help = match worst.edit {
+        NeighborEdit::Removed | NeighborEdit::Unregistered(_) => Some(
+            "change the Shoots first. If it is deployed from elsewhere now, add a copy to the \
+             paths under `with` in .cpcap.yaml",
+        ),
+        NeighborEdit::Moved => {
+            Some("keep the namespace, and create another Project for the new one")
+        }
+        NeighborEdit::Unplaced => Some("set `metadata.namespace`"),
+        NeighborEdit::Added | NeighborEdit::Modified => None,
+    };
     let finding = Finding {
         subject: object.subject(),
-        help: (code == DELETED_IN_USE).then(|| help.to_owned()),
+        help: help.map(str::to_owned),
         ..Finding::without_rule(code, severity, Origin::Change, object.name_place(), message)
     };
-    Some((category, finding))
+    Some(NeighborChange {
+        category,
+        gap,
+        finding,
+    })
 }

@@ -140,6 +140,7 @@ pub(super) fn add_field_edits(
     for (path, values) in roots {
         finder.find_sections(values, path, path);
     }
+    finder.find_shadowed_sysctls(items);
     finder.mark_unknown_fields(items);
     let fields = std::mem::take(&mut finder.fields).into_iter();
     (details.other_edits, details.unanalyzed) =
@@ -190,6 +191,25 @@ impl FieldFinder {
             .iter()
             .filter_map(|field| pattern.strip_prefix(field));
         suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
+    }
+
+    /// A pool's first `sysctls` replace those of `workersSettings` as a whole, so it loses the others.
+    fn find_shadowed_sysctls(&mut self, items: [&DecodedObject<'_>; 2]) {
+        let providers = items.map(|item| item.cursor().field("spec").field("provider"));
+        let shared = providers[0].field("workersSettings").field("sysctls");
+        for (name, pools) in pair_entries(providers.map(|provider| provider.field("workers"))) {
+            let [old, new] = pools.map(|pool| pool.field("sysctls"));
+            if !pools[0].is_set() || old.is_set() || new.map(|_, _| ()).is_empty() {
+                continue;
+            }
+            for (key, values) in pair_fields([shared, new]) {
+                if !values[1].is_set() && values[0].is_set() {
+                    let path = format!("spec.provider.workers[{name}].sysctls.{key}");
+                    let values = [values[0], new.field(key)];
+                    self.add(values, "spec.provider.workers[].sysctls", path);
+                }
+            }
+        }
     }
 
     /// Marks the edits of fields that cpcap does not know, and adds those in described sections.

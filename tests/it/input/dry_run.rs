@@ -303,6 +303,18 @@ fn the_report_weighs_the_answers() {
             forbidden("user \"ci\" is not allowed to set spec.purpose"),
         ),
         (
+            "A webhook has a reason of its own",
+            vec![production()],
+            fail_with(
+                "Error from server (Policy: purpose): admission webhook \"demo\" denied the request: no",
+            ),
+        ),
+        (
+            "The server warns",
+            vec![production()],
+            "echo 'Warning: the pool is too small for production' >&2".to_owned(),
+        ),
+        (
             "No server",
             vec![production()],
             fail_with("Unable to connect to the server: EOF"),
@@ -324,6 +336,82 @@ fn the_report_weighs_the_answers() {
         .unwrap();
     }
     golden(root().join("testdata/golden/dry-run.txt"), &transcript);
+}
+
+#[test]
+fn a_rejection_is_set_aside_only_for_an_object_that_it_can_concern() {
+    let binding = |field: &str, value: Value| {
+        let binding = json!({
+            "apiVersion": "security.gardener.cloud/v1alpha1",
+            "kind": "CredentialsBinding",
+            "metadata": {"name": "cloud", "namespace": "garden-shop"},
+            "provider": {"type": "demo"},
+        });
+        ("binding.yaml", edit(binding, field, value))
+    };
+    let labeled = || binding("/metadata/labels", json!({"team": "shop"}));
+    let redirected = || binding("/credentialsRef", json!({"name": "other"}));
+    let with_quota = || binding("/quotas", json!([{"name": "large"}]));
+    let secret = || {
+        let metadata = json!({"name": "cloud", "namespace": "garden-shop"});
+        (
+            "secret.yaml",
+            json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}),
+        )
+    };
+    let selector = || {
+        let selector = json!({"matchLabels": {"tier": "a"}});
+        (
+            "profile.yaml",
+            edit(profile(&["small"]), "/spec/seedSelector", selector),
+        )
+    };
+    let forbidden = |reason: &str| {
+        format!(
+            "Error from server (Forbidden): shoots.core.gardener.cloud \"web\" is forbidden: {reason}"
+        )
+    };
+    let (quota, missing) = ("quota limits exceeded", "secrets \"other\" not found");
+    let both = format!(
+        "The Shoot \"web\" is invalid: \n* {missing}\n* spec.provider.workers[0].maximum: too many"
+    );
+    for ((name, other), answer, outcome) in [
+        (labeled(), forbidden(quota), "rejected"),
+        (labeled(), forbidden(missing), "rejected"),
+        (redirected(), forbidden(quota), "rejected"),
+        (redirected(), forbidden(missing), "inconclusive"),
+        (redirected(), both, "rejected"),
+        (with_quota(), forbidden(quota), "inconclusive"),
+        (secret(), forbidden(quota), "rejected"),
+        (secret(), forbidden("\"cloud\" not found"), "inconclusive"),
+        (selector(), forbidden(quota), "rejected"),
+        (selector(), forbidden("no Seed matches"), "inconclusive"),
+    ] {
+        let dir = branch(&[binding("/quotas", json!([]))]);
+        git(dir.path(), &["add", "-A"]);
+        git(dir.path(), &["commit", "-qm", "Add a binding"]);
+        let other = match name {
+            "binding.yaml" if other.get("quotas").is_none() => edit(other, "/quotas", json!([])),
+            _ => other,
+        };
+        for (name, object) in [
+            (name, other),
+            ("web.yaml", web("/spec/purpose", "production")),
+        ] {
+            dir.write(name, cpcap::base::yaml::write(&object).unwrap());
+        }
+        let script = format!("case $object in *workers*) {};; esac", fail_with(&answer));
+        let (ran, _) = run_with_answer(&dir, &script, &["--format=json"]);
+        let report: Value = ran.stdout.parse().unwrap();
+        let mut results = report["serverDryRun"].as_array().unwrap().iter();
+        let shoot = results.find(|result| result["object"]["name"] == "web");
+        assert_eq!(shoot.unwrap()["outcome"], outcome, "{name}: {answer}");
+        assert_eq!(
+            ran.exit == Exit::Findings,
+            outcome == "rejected",
+            "{name}: {answer}"
+        );
+    }
 }
 
 #[test]

@@ -3,6 +3,8 @@ use crate::analysis::messages::quoted;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::model::schema::{self, Omit};
 use crate::base::model::version::Version;
 use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
@@ -57,12 +59,21 @@ pub(crate) fn report_owned_fields(
                 .into_iter()
                 .any(|section| path.after(section).is_some());
         if !is_version && !manifest.unread.hides(path) {
-            RULE.reporter_of(manifest, out).report(describe(&conflict));
+            RULE.reporter_of(manifest, out)
+                .report(describe(manifest.object.kind, &conflict));
         }
     }
 }
 
-fn describe(conflict: &FieldConflict<'_>) -> FindingBuilder {
+fn is_required(kind: ObjectKind, path: &FieldPath) -> bool {
+    let parent = path.parent().unwrap_or_default();
+    let names: Vec<_> = parent.steps().iter().filter_map(PathStep::name).collect();
+    let owner = schema::root(kind.as_str()).and_then(|root| root.at(&names));
+    let field = owner.and_then(|owner| owner.field(path.last_name()));
+    field.is_some_and(|field| field.omit == Omit::Never)
+}
+
+fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
     let (wanted, manager) = (conflict.wanted, quoted(conflict.manager));
     let values = wanted
         .optional_string()
@@ -82,7 +93,13 @@ fn describe(conflict: &FieldConflict<'_>) -> FindingBuilder {
         ),
     };
     let message = format!("server-side apply fails with a conflict: {reason}");
+    let advice = match is_required(kind, &conflict.path) {
+        true => "set the stored value",
+        false => "omit the field, or set the stored value",
+    };
     FindingBuilder::new(span, &conflict.path, message)
         .value(&conflict.path)
-        .help("omit the field, or set the stored value. To overwrite it, apply with `--force-conflicts`")
+        .help(format!(
+            "{advice}. To overwrite it, apply with `--force-conflicts`"
+        ))
 }

@@ -9,6 +9,7 @@ use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::check::rules::ObjectView;
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects, find_object_type};
+use crate::gardener::misplaced_fields::{TypedPath, find_adjacent_field};
 use crate::gardener::provider;
 
 /// The place where a misplaced field belongs.
@@ -44,48 +45,13 @@ pub(crate) fn correct_location(
     if let Some(origin) = other_kind(view.item.object.kind, owner, name) {
         return Some(origin);
     }
-    // Below a sibling: the line is not indented deep enough.
-    let below: Vec<FieldPath> = owner
-        .object_type
-        .fields
-        .iter()
-        .filter(|field| {
-            field.name != "status"
-                && find_object_type(&field.shape)
-                    .is_some_and(|object_type| object_type.field(name).is_some())
-        })
-        .map(|field| {
-            let sibling = owner.path.clone().field(field.name);
-            let object = if is_list(&field.shape) {
-                sibling.any()
-            } else {
-                sibling
-            };
-            object.field(name)
-        })
-        .collect();
-    if let [only] = below.as_slice() {
-        return Some(CorrectLocation::Path(only.clone()));
-    }
-    let parent = outer.last()?;
-    if parent.object_type.field(name).is_some() {
-        return Some(CorrectLocation::Path(parent.path.clone().field(name)));
-    }
-    let beside: Vec<FieldPath> = parent
-        .object_type
-        .fields
-        .iter()
-        .filter(|field| {
-            matches!(field.shape, Shape::Object(object_type) if object_type.field(name).is_some())
-                && field.name != "status"
-        })
-        .map(|field| parent.path.clone().field(field.name).field(name))
-        .collect();
-    if let [only] = beside.as_slice() {
-        Some(CorrectLocation::Path(only.clone()))
-    } else {
-        None
-    }
+    let to_typed_path = |object: &EnclosingObject| TypedPath {
+        path: object.path.clone(),
+        object_type: object.object_type,
+    };
+    let parent = outer.last().map(to_typed_path);
+    let found = find_adjacent_field(&to_typed_path(owner), parent.as_ref(), name)?;
+    Some(CorrectLocation::Path(found.path))
 }
 
 /// Fields of the spec that only the other kind of profile has.

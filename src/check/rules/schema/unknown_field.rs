@@ -113,9 +113,11 @@ fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>)
         let name = field.name();
         let message =
             format!("cpcap does not know the field `{name}` and did not check it; {reason}");
-        let advice = match near(name, field.known_siblings()) {
-            Some(intended) => format!("did you mean `{intended}`?"),
-            None => "check its spelling and position".to_owned(),
+        let path = classifier.find_intended_path(&field);
+        let advice = match (path, near(name, field.known_siblings())) {
+            (Some(path), _) => format!("it probably belongs at `{}`", path.pattern()),
+            (None, Some(intended)) => format!("did you mean `{intended}`?"),
+            (None, None) => "check its spelling and position".to_owned(),
         };
         let help = join_advice(Some(advice), classifier.describe_way_out(&field));
         reporter.report(

@@ -206,11 +206,15 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
 fn validate_domain_change(context: &ValidationContext<'_, '_>, previous: ShootField<'_>) {
     let (new, gates) = (&context.new, &context.request.deployment.other_gates);
     let domain = new.spec.get("dns.domain");
-    if !gates.contains("MutableShootDomains")
-        || !context.has_behavior(Behavior::MutableDomainsGate)
-        || domain.is_empty()
-    {
-        domain.immutable(previous);
+    let has_gate = context.has_behavior(Behavior::MutableDomainsGate) && !domain.is_empty();
+    if !has_gate || !gates.contains("MutableShootDomains") {
+        let violation = domain.immutable(previous);
+        if has_gate && !context.request.deployment.release.is_assumed() {
+            violation.help(
+                "revert the change, or create a new Shoot. If your garden enables the feature gate \
+                 `MutableShootDomains`, add it to `feature-gates` in .cpcap.yaml",
+            );
+        }
         return;
     }
     // A stored Shoot has defaults that its manifest may omit.

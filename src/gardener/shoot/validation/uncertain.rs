@@ -44,10 +44,31 @@ pub(super) fn take_uncertain(
             }
             Some(existing) if existing.contains(&identify(violation)) => true,
             // The field was there before, so it is this update that causes the violation.
-            Some(_) if causes.all(|(_, standing)| *standing == FieldStanding::InBase) => {
+            Some(_)
+                if causes
+                    .clone()
+                    .all(|(_, standing)| *standing == FieldStanding::InBase) =>
+            {
+                return true;
+            }
+            Some(_) if is_malformed(violation) => return true,
+            // Only an edit of the unknown field, such as a switch of modes, explains such an update.
+            Some(_)
+                if is_forbidden_update(violation)
+                    && causes
+                        .clone()
+                        .all(|(field, _)| is_unchanged(field, context)) =>
+            {
                 return true;
             }
             Some(_) => false,
+            None if is_malformed(violation)
+                && causes
+                    .clone()
+                    .all(|(_, standing)| *standing == FieldStanding::Confirmed) =>
+            {
+                return true;
+            }
             None => {
                 violation.value.is_none()
                     && causes.any(|(field, _)| field.may_replace(&violation.manifest_path))
@@ -81,6 +102,31 @@ pub(super) fn take_uncertain(
         }
     }
     uncertain
+}
+
+/// No other field makes `banana` a CIDR.
+fn is_malformed(violation: &Violation) -> bool {
+    let value = violation.value.as_deref();
+    violation.kind == ViolationKind::Malformed && value.is_some_and(|value| !value.is_empty())
+}
+
+/// Whether a value is rejected because of the one that it replaces.
+fn is_forbidden_update(violation: &Violation) -> bool {
+    violation.value.is_some()
+        && violation
+            .related
+            .is_some_and(|related| related.in_old_shoot)
+}
+
+fn is_unchanged(field: &UnknownField, context: &ValidationContext<'_, '_>) -> bool {
+    let read = |shoot: Cursor<'_>| {
+        let node = field.path.find_node(shoot.tree(), shoot.node()?)?;
+        Some(shoot.tree().to_json(node))
+    };
+    let request = &context.request;
+    request
+        .old
+        .is_some_and(|old| read(old.manifest) == read(request.new.manifest))
 }
 
 fn is_in_webhook(violation: &Violation) -> bool {

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 
+use super::topics::{PROVIDER_CONFIG_TOPICS, Reason, list_topics};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::neighbors::object::{InputObject, PROJECT, list_objects, literal};
 use crate::analysis::neighbors::references::{
@@ -28,8 +29,12 @@ const NAMED_KINDS: [&str; 8] = [
     "Seed",
     "WorkloadIdentity",
 ];
-/// The fields of a profile that admission reads in ways which the simulation may not know.
-const UNMODELED_FIELDS: [&str; 2] = ["providerConfig", "seedSelector"];
+/// The fields of a profile that admission reads in ways which the simulation may not know, each with
+/// the words of such a rejection.
+const UNMODELED_FIELDS: [(&str, &[&str]); 2] = [
+    ("providerConfig", PROVIDER_CONFIG_TOPICS),
+    ("seedSelector", &["seed"]),
+];
 
 /// Identifies a rejection in both simulations.
 pub(super) type RejectionKey = (&'static str, Place);
@@ -41,7 +46,19 @@ pub(super) fn identify_rejection(finding: &Finding) -> RejectionKey {
 /// An added or modified object of another kind.
 struct OtherChange<'a> {
     object: InputObject<'a>,
-    is_added: bool,
+    /// `None` if it is added.
+    old: Option<InputObject<'a>>,
+}
+
+impl OtherChange<'_> {
+    fn may_explain(&self, reason: &Reason<'_>) -> bool {
+        let object = self.object;
+        let changes_quotas =
+            |old: InputObject<'_>| !old.get("quotas").same_as(object.get("quotas"));
+        reason.mentions(list_topics(object.kind))
+            || reason.quotes(object.name)
+            || self.old.is_some_and(changes_quotas) && reason.mentions(list_topics("Quota"))
+    }
 }
 
 pub(super) struct Dependencies<'d, 'a> {
@@ -66,12 +83,14 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         let old: HashMap<_, _> = old.map(|object| (key(object), object)).collect();
         let new = paired.new.files[0].iter().flat_map(list_objects);
         let others = new.filter_map(|object| {
-            let old = old.get(&key(object));
-            let is_changed = old.is_none_or(|old| !old.has_same_content(object));
-            (is_changed && ObjectKind::from_name(object.kind).is_none()).then_some(OtherChange {
-                object,
-                is_added: old.is_none(),
-            })
+            let old = old.get(&key(object)).copied();
+            // The labels of other kinds, such as Seeds, may take part in admission.
+            let is_changed = old.is_none_or(|old| match object.is_neighbor {
+                true => !object.list_effective_edits(old).is_empty(),
+                false => !old.has_same_content(object),
+            });
+            (is_changed && ObjectKind::from_name(object.kind).is_none())
+                .then_some(OtherChange { object, old })
         });
         Self {
             paired,
@@ -113,25 +132,39 @@ impl<'d, 'a> Dependencies<'d, 'a> {
     /// Names the Namespace or Project that the change adds for an object.
     pub(super) fn find_added_namespace(&self, item: &DecodedObject<'_>) -> Option<String> {
         let namespace = item.object.namespace();
-        let mut added = self.others.iter().filter(|other| other.is_added);
+        let mut added = self.others.iter().filter(|other| other.old.is_none());
         let added = added.find(|other| provides_namespace(other.object, namespace))?;
         Some(name_other(added.object))
     }
 
-    /// Names a changed object whose effect on admission the simulation does not model.
-    pub(super) fn find_unmodeled(&self, item: &'a DecodedObject<'a>) -> Option<String> {
-        let is_unmodeled = |pair: &ObjectPair<'a>| match (pair.old, pair.new) {
-            (Some(old), Some(new)) => UNMODELED_FIELDS.iter().any(|name| {
+    /// Names a changed object that a rejection can be about, and whose effect on admission the
+    /// simulation does not model.
+    pub(super) fn find_unmodeled(
+        &self,
+        item: &'a DecodedObject<'a>,
+        message: &str,
+    ) -> Option<String> {
+        let reason = Reason::new(message);
+        let may_explain = |pair: &ObjectPair<'a>| match (pair.old, pair.new) {
+            (Some(old), Some(new)) => UNMODELED_FIELDS.iter().any(|(name, topics)| {
                 let [old, new] = [old, new].map(|item| item.cursor().field("spec").field(name));
-                !old.same_as(new)
+                !old.same_as(new) && reason.mentions(topics)
             }),
-            (old, _) => old.is_none(),
+            (None, Some(new)) => {
+                reason.mentions(list_topics(new.object.kind.as_str()))
+                    || reason.quotes(new.object.meta.name.value)
+            }
+            (_, None) => false,
         };
-        let profile = self.list_profiles(item).into_iter().find(is_unmodeled);
+        let profile = self.list_profiles(item).into_iter().find(may_explain);
         let profile = profile.and_then(|pair| pair.item()).map(name_object);
+        let namespace = || {
+            self.find_added_namespace(item)
+                .filter(|_| reason.mentions(list_topics(PROJECT)))
+        };
         profile
-            .or_else(|| self.find_added_namespace(item))
-            .or_else(|| self.find_other_kind(item))
+            .or_else(namespace)
+            .or_else(|| self.find_other_kind(item, &reason))
     }
 
     /// Names a changed profile that an object uses, or a changed user of a profile.
@@ -173,7 +206,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         [profile].into_iter().chain(parent).collect()
     }
 
-    fn find_other_kind(&self, item: &'a DecodedObject<'a>) -> Option<String> {
+    fn find_other_kind(&self, item: &'a DecodedObject<'a>, reason: &Reason<'_>) -> Option<String> {
         let shoot = InputObject::from(item);
         if item.object.kind != ObjectKind::Shoot {
             return None;
@@ -194,7 +227,8 @@ impl<'d, 'a> Dependencies<'d, 'a> {
                     && names.contains(other.name)
             }
         };
-        let mut others = self.others.iter().map(|other| other.object);
+        let others = self.others.iter().filter(|other| other.may_explain(reason));
+        let mut others = others.map(|other| other.object);
         others.find(is_used).map(name_other)
     }
 }

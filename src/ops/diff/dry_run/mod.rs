@@ -7,6 +7,7 @@
 mod dependencies;
 mod location;
 mod request;
+mod topics;
 
 use std::cell::RefCell;
 use std::collections::HashSet;
@@ -38,7 +39,9 @@ pub(crate) const DRY_RUN_ACCEPTED: &str = "check/dry-run-accepted";
 
 /// What became of one request. Its texts come from the server.
 pub(crate) enum DryRunAnswer {
-    Accepted,
+    Accepted {
+        warnings: Vec<String>,
+    },
     Rejected {
         reasons: Vec<String>,
     },
@@ -72,6 +75,8 @@ pub(crate) struct DryRunResult {
     pub overruled: Vec<Finding>,
     /// Whether the Shoot's risks were dropped, because they follow from an overruled error.
     pub lacks_forecast: bool,
+    /// What the API server warned about when it accepted the object.
+    pub warnings: Vec<String>,
 }
 
 /// Why the dry run was given up.
@@ -169,6 +174,7 @@ impl<'s> ServerDryRun<'s> {
                 neighbor_rejections: &neighbor_rejections,
                 findings,
                 overruled: Vec::new(),
+                warnings: Vec::new(),
             };
             let outcome = match request {
                 Ok(request) => review.weigh((self.send)(&request)),
@@ -181,6 +187,7 @@ impl<'s> ServerDryRun<'s> {
                     outcome,
                     overruled: review.overruled,
                     lacks_forecast: false,
+                    warnings: review.warnings,
                 }),
                 Err(failure) => {
                     self.failure.replace(Some(failure));
@@ -206,6 +213,7 @@ struct ObjectReview<'r, 'a> {
     neighbor_rejections: &'r HashSet<RejectionKey>,
     findings: &'r mut Vec<Finding>,
     overruled: Vec<Finding>,
+    warnings: Vec<String>,
 }
 
 impl ObjectReview<'_, '_> {
@@ -217,7 +225,10 @@ impl ObjectReview<'_, '_> {
             is_forbidden,
         };
         match answer {
-            DryRunAnswer::Accepted => Ok(self.accept()),
+            DryRunAnswer::Accepted { warnings } => {
+                self.warnings = warnings;
+                Ok(self.accept())
+            }
             DryRunAnswer::Rejected { reasons } => Ok(self.reject(&reasons)),
             // Nobody has a role in a namespace that does not exist yet.
             DryRunAnswer::Forbidden(message) => {
@@ -315,13 +326,19 @@ impl ObjectReview<'_, '_> {
     fn reject(&mut self, reasons: &[String]) -> DryRunOutcome {
         let predicted = self.list_predicted();
         let related = self.dependencies.find_related(self.item);
-        let dependency = related
-            .filter(|_| !self.reject_alone().is_subset(&predicted))
-            .or_else(|| self.dependencies.find_unmodeled(self.item));
-        if let Some(dependency) = dependency {
+        let modeled = related.filter(|_| !self.reject_alone().is_subset(&predicted));
+        let (mut dependency, mut own_reasons) = (None, Vec::new());
+        for reason in reasons {
+            let unmodeled = || self.dependencies.find_unmodeled(self.item, reason);
+            match modeled.clone().or_else(unmodeled) {
+                Some(found) => dependency = dependency.or(Some(found)),
+                None => own_reasons.push(reason),
+            }
+        }
+        if let Some(dependency) = dependency.filter(|_| own_reasons.is_empty()) {
             return self.set_aside(&dependency, &reasons.join("; "));
         }
-        for reason in reasons {
+        for reason in own_reasons {
             self.add_rejection(reason, !predicted.is_empty());
         }
         DryRunOutcome::Rejected

@@ -5,7 +5,7 @@ use std::thread;
 use std::time::Instant;
 
 use super::live::KubectlOptions;
-use super::rejection::{classify_failure, shorten_message};
+use super::rejection::{classify_failure, list_warnings, shorten_message};
 use crate::host::process::{ProcessError, stream_output};
 use crate::host::{CliError, Io};
 use crate::ops::diff::{DryRunAnswer, DryRunFailure, DryRunRequest, DryRunVerb};
@@ -34,9 +34,12 @@ impl DryRunClient {
     pub(crate) fn send(&self, request: &DryRunRequest) -> DryRunAnswer {
         let mut stderr = Vec::new();
         let result = self.run(request, &mut stderr);
+        let stderr = String::from_utf8_lossy(&stderr);
         match result {
-            Ok(()) => DryRunAnswer::Accepted,
-            Err(ProcessError::Failed(_)) => classify_failure(&String::from_utf8_lossy(&stderr)),
+            Ok(()) => DryRunAnswer::Accepted {
+                warnings: list_warnings(&stderr),
+            },
+            Err(ProcessError::Failed(_)) => classify_failure(&stderr),
             Err(error @ ProcessError::TimedOut(_)) => DryRunAnswer::Failed(format!(
                 "kubectl {error}; raise the limit with --live-timeout"
             )),

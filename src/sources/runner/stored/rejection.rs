@@ -20,6 +20,8 @@ const REJECTIONS: [&str; 9] = [
     "NotFound",
     "RequestEntityTooLarge",
 ];
+/// How the API server reports the verdict of a webhook or of an admission policy.
+const DENIALS: [&str; 2] = ["\" denied the request", "' denied request"];
 /// How the API server describes a problem of its own, or of a webhook.
 const OUTAGES: [&str; 9] = [
     "an error on the server",
@@ -42,18 +44,33 @@ pub(super) fn shorten_message(text: &str) -> String {
     }
 }
 
+/// Returns the server's warnings in what a successful kubectl has printed.
+pub(super) fn list_warnings(stderr: &str) -> Vec<String> {
+    let warnings = stderr
+        .lines()
+        .filter_map(|line| line.strip_prefix("Warning: "));
+    // That one is kubectl's own, and not about the manifest.
+    let warnings = warnings.filter(|warning| !warning.contains("last-applied-configuration"));
+    warnings.take(MAX_REASONS).map(shorten_message).collect()
+}
+
 /// `stderr` is what a failed kubectl has printed.
 pub(super) fn classify_failure(stderr: &str) -> DryRunAnswer {
     let error = skip_to_error(stderr);
     let reasons = if let Some(rest) = error.strip_prefix(SERVER_ERROR) {
-        let (status, message) = rest.split_once(": ").unwrap_or_default();
-        let (status, message) = (status.trim_matches([' ', '(', ')']), strip_context(message));
+        // A webhook may give any text as its status reason.
+        let (status, message) = match rest.strip_prefix(" (") {
+            Some(rest) => rest.split_once("): ").unwrap_or_default(),
+            None => rest.split_once(": ").unwrap_or_default(),
+        };
+        let message = strip_context(message);
         if status == "Forbidden" && is_unauthorized(message) {
             return DryRunAnswer::Forbidden(shorten_message(message));
         }
         let is_outage =
             !message.contains("denied") && OUTAGES.iter().any(|text| message.contains(text));
-        if is_outage || !REJECTIONS.contains(&status) {
+        let is_denial = DENIALS.iter().any(|text| message.contains(text));
+        if !is_denial && (is_outage || !REJECTIONS.contains(&status)) {
             return DryRunAnswer::Failed(shorten_message(message));
         }
         vec![message.to_owned()]
