@@ -40,6 +40,8 @@ impl fmt::Display for UnitId {
 #[expect(clippy::struct_excessive_bools, reason = "independent settings")]
 pub(crate) struct ApplyUnit {
     pub id: UnitId,
+    /// The object that generates the unit, such as an ApplicationSet. The unit is deleted with it.
+    pub generator: Option<UnitId>,
     /// The deployer's object.
     pub definition: Option<Place>,
     /// With [`ApplyMode::Flux`], nothing in the unit is applied unless a dry run of all of it succeeds.
@@ -60,6 +62,16 @@ pub(crate) struct ApplyUnit {
 }
 
 impl ApplyUnit {
+    /// Identifies the object in the repository that the unit comes from.
+    pub(crate) fn owner(&self) -> &UnitId {
+        self.generator.as_ref().unwrap_or(&self.id)
+    }
+
+    /// Whether `other` is this unit in another revision, and is not deleted and created in between.
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        self.id == other.id && self.generator == other.generator
+    }
+
     /// Stands for the deployer's object that applies a directory, if that is not in the repository.
     pub(crate) fn for_directory(path: &str, mode: ApplyMode) -> Self {
         Self {
@@ -68,6 +80,7 @@ impl ApplyUnit {
                 namespace: String::new(),
                 name: path.to_owned(),
             },
+            generator: None,
             definition: None,
             mode,
             after: Vec::new(),
@@ -219,7 +232,8 @@ impl LandscapeUnits {
 
     /// Whether a unit of the old revision deletes an object once it no longer has its manifest.
     pub(crate) fn deletes(&self, old: Membership<'_>) -> bool {
-        match self.new.get(&old.unit.id) {
+        let successor = self.new.get(&old.unit.id);
+        match successor.filter(|unit| unit.is_same(old.unit)) {
             Some(unit) => unit.prunes && !unit.is_suspended && old.member.is_pruned,
             None => old.unit.deletes_on_removal && !old.member.outlives_unit,
         }

@@ -91,14 +91,17 @@ pub(super) fn find_unreadable_values<'a>(
             }
             let name = |(owner, path): &UnreadableValue<'a>| {
                 let value = required_fields::field_label(owner, path);
-                if owner.object_id() == item.object_id() {
+                if owner.key() == item.key() {
                     return value;
                 }
                 let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
                 format!("{value} of {kind} {name}")
             };
+            // Both revisions of an object can have the value.
+            let (names, mut named) = (values.iter().map(name), HashSet::new());
+            let names = names.filter(|name| named.insert(name.clone()));
             questions.push(OpenQuestion {
-                why: OpenReason::Unreadable(values.iter().map(name).collect()),
+                why: OpenReason::Unreadable(names.collect()),
                 subject: (**item.subject()).clone(),
                 places: vec![item.name_at()],
                 users: values

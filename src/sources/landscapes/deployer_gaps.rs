@@ -177,6 +177,16 @@ fn format_help(
                 or render it yourself and use `cpcap check --rendered`"
             .to_owned();
     };
+    if let Some(url) = deployer
+        .upstream
+        .as_ref()
+        .filter(|_| search.mode != LoadMode::Plain)
+    {
+        return format!(
+            "its `repoURL` is `{url}`, which is not a git remote. In a fork or mirror, add it with \
+             `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
+        );
+    }
     let path = search.config_path(tree, target);
     let chart = inventory.find_chart(&deployer.file);
     let directory = chart.unwrap_or(split_path(&deployer.file).0);

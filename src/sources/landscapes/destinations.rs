@@ -25,7 +25,8 @@ impl ManifestLoader<'_> {
         selected: Option<&str>,
         variables: Option<&[(String, String)]>,
     ) -> LoadedSources {
-        let mut roots = find_roots(revision.tree, &self.inventory(revision, ""));
+        let withdrawn = self.find_withdrawn(revision);
+        let mut roots = find_roots(revision.tree, &self.inventory(revision, ""), &withdrawn);
         roots.retain(|root, found| is_within(root, path) && found.deployer.has_destinations());
         let mut entries: Vec<String> = roots.into_values().flat_map(|root| root.entries).collect();
         if entries.is_empty() && !path.is_empty() {
@@ -87,7 +88,11 @@ impl ManifestLoader<'_> {
     /// Returns a source for each destination with Gardener objects, by the name of its landscape.
     pub(crate) fn propose_applications(&mut self) -> BTreeMap<String, ManifestSource> {
         let (revision, mut outputs) = (self.head_revision(), Vec::new());
-        let mut roots = find_roots(revision.tree, &self.inventory(revision, ""));
+        let mut roots = find_roots(
+            revision.tree,
+            &self.inventory(revision, ""),
+            &BTreeSet::new(),
+        );
         roots.retain(|_, root| root.deployer.has_destinations());
         for (root, DeployerRoot { deployer, entries }) in &roots {
             let parts = DeployerWalk::load(self, revision, *deployer, entries, None).0;

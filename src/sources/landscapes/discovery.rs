@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
-use crate::sources::landscapes::deployers::Deployer;
+use crate::sources::landscapes::deployers::{Definition, Deployer};
 use crate::sources::landscapes::error::SourceError;
 use crate::sources::landscapes::installations::{RootOutput, find_separate_roots};
 use crate::sources::landscapes::inventory::SourceInventory;
@@ -26,10 +26,12 @@ pub(super) struct DeployerRoot {
     pub entries: Vec<String>,
 }
 
-/// Returns the definitions that no other deploys, or that deploy themselves, by directory.
+/// Returns the definitions that no other deploys, or that deploy themselves, by directory. Those in
+/// the `withdrawn` files are left out.
 pub(super) fn find_roots(
     tree: &FileTree,
     inventory: &SourceInventory,
+    withdrawn: &BTreeSet<String>,
 ) -> BTreeMap<String, DeployerRoot> {
     let mut definitions: Vec<_> = inventory.deployers.iter().collect();
     definitions.retain(|definition| {
@@ -43,12 +45,8 @@ pub(super) fn find_roots(
         (directory.to_owned(), DeployerRoot { deployer, entries })
     };
     for definition in &definitions {
-        let targets = definition.targets.iter();
-        for target in targets.filter(|target| !inventory.chart_directories.contains(*target)) {
-            let mut inputs = inventory.list_inputs(tree, target);
-            if definition.shallow_targets.contains(target) {
-                inputs.retain(|file| split_path(file).0 == target);
-            }
+        for target in &definition.targets {
+            let inputs = list_target_inputs(tree, inventory, definition, target);
             if inputs.contains(&definition.file.as_str()) {
                 roots.extend([whole(target, definition.kind.deployer())]);
             }
@@ -78,7 +76,7 @@ pub(super) fn find_roots(
         .iter()
         .map(|definition| (&definition.file, definition.kind.deployer()))
         .collect();
-    files.retain(|file, _| !deployed.contains(file.as_str()));
+    files.retain(|file, _| !deployed.contains(file.as_str()) && !withdrawn.contains(*file));
     let mut included = HashSet::new();
     for root in inventory
         .root_kustomizations()
@@ -106,6 +104,23 @@ pub(super) fn find_roots(
     roots
 }
 
+/// Lists the files that a definition deploys from one of its targets, unless that is a chart.
+pub(super) fn list_target_inputs<'t>(
+    tree: &'t FileTree,
+    inventory: &'t SourceInventory,
+    definition: &Definition,
+    target: &String,
+) -> Vec<&'t str> {
+    if inventory.chart_directories.contains(target) {
+        return Vec::new();
+    }
+    let mut inputs = inventory.list_inputs(tree, target);
+    if definition.shallow_targets.contains(target) {
+        inputs.retain(|file| split_path(file).0 == target);
+    }
+    inputs
+}
+
 impl ManifestLoader<'_> {
     /// Follows the deployers, builds each kustomization that no other includes, and reads the other files.
     ///
@@ -121,8 +136,10 @@ impl ManifestLoader<'_> {
         let mut outputs = Vec::new();
         self.cache.is_discovering = true;
         for (side, &revision) in revisions.iter().enumerate() {
+            deployer_paths[side] = self.find_withdrawn(revision);
+            let inventory = self.inventory(revision, "");
             for (root, DeployerRoot { deployer, entries }) in
-                find_roots(revision.tree, &self.inventory(revision, ""))
+                find_roots(revision.tree, &inventory, &deployer_paths[side])
             {
                 if directories
                     .iter()

@@ -257,6 +257,8 @@ pub(super) struct GardenerChart {
     pub inputs: Vec<String>,
     /// The values that its Gardener templates and helpers read, as `KEY` or `global.KEY`.
     value_keys: HashSet<String>,
+    /// The top-level values that any of its templates read.
+    all_value_keys: HashSet<String>,
     /// Whether a template can read any file of the chart.
     pub reads_files: bool,
 }
@@ -268,6 +270,7 @@ impl GardenerChart {
             file: file.to_owned(),
             inputs: files.inputs.into_iter().map(|input| input.path).collect(),
             value_keys: HashSet::new(),
+            all_value_keys: HashSet::new(),
             reads_files: false,
         };
         let (mut has_kind, mut has_group) = (false, false);
@@ -284,6 +287,8 @@ impl GardenerChart {
             has_group |= text.contains(GROUP) || text.contains(MANAGED_PROFILE);
             is_suggestive |= !files.remote_dependencies.is_empty() && has_gardener_values(&text);
             chart.reads_files |= text.contains(".Files");
+            let keys = text.split(".Values.").skip(1).map(first_word);
+            chart.all_value_keys.extend(keys.map(str::to_owned));
             if has_objects || path.ends_with(".tpl") {
                 let keys =
                     text.split(".Values.")
@@ -319,8 +324,8 @@ impl GardenerChart {
         let is_common = |key: &str| {
             matches!(key, "name" | "version" | "env" | "image") && !path.contains("values")
         };
-        let mut parent = "";
-        text.lines().any(|line| {
+        let (mut parent, mut has_common_key) = ("", false);
+        let has_own_key = text.lines().any(|line| {
             let key = line
                 .trim_start()
                 .split(':')
@@ -331,6 +336,7 @@ impl GardenerChart {
                 return parent == "global" && self.value_keys.contains(&format!("global.{key}"));
             }
             parent = key;
+            has_common_key |= self.value_keys.contains(key);
             let is_inline_global = |value_key: &String| {
                 value_key
                     .strip_prefix("global.")
@@ -338,6 +344,17 @@ impl GardenerChart {
             };
             !is_common(key) && self.value_keys.contains(key)
                 || key == "global" && self.value_keys.iter().any(is_inline_global)
-        })
+        });
+        has_own_key || has_common_key && self.reads_all_keys(path, text)
+    }
+
+    /// A file such as `version.yaml`, which is named after its key, is not taken for values.
+    fn reads_all_keys(&self, path: &str, text: &str) -> bool {
+        let stem = split_path(path).1.split('.').next().unwrap_or_default();
+        let is_read = |key: &String| key != stem && self.all_value_keys.contains(key);
+        match &parse_documents(text)[..] {
+            [Value::Object(entries)] => !path.starts_with('.') && entries.keys().all(is_read),
+            _ => false,
+        }
     }
 }

@@ -32,6 +32,13 @@ pub(super) struct LoadedUnit {
     pub children: Vec<Value>,
 }
 
+impl LoadedUnit {
+    /// Whether it deploys Gardener objects, or deployer objects that may lead to them.
+    pub(crate) fn has_objects(&self) -> bool {
+        !self.apply.members.is_empty() || !self.children.is_empty()
+    }
+}
+
 impl LoadedSources {
     pub(crate) fn extend(&mut self, other: &Self) {
         self.manifests.extend_from_slice(&other.manifests);

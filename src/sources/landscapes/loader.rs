@@ -12,6 +12,7 @@ use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
+use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::GROUP;
 use crate::base::source::units::LandscapeUnits;
@@ -446,7 +447,10 @@ impl<'a> ManifestLoader<'a> {
         if effect > gap.effect {
             (gap.code, gap.effect) = (code, effect);
             gap.message = format!("{name} {problem}");
-            gap.help = format!("{help}. To ignore this file, add it to `exclude` in {NAME}");
+            gap.help = match code {
+                NOT_APPLIED => help.to_owned(),
+                _ => format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
+            };
             if is_blocking {
                 self.cache
                     .unchecked

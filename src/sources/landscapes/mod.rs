@@ -38,15 +38,18 @@ mod review;
 mod secrets;
 mod selection;
 mod sources;
+mod stalled_units;
 mod summary;
 mod template_inputs;
 mod template_variables;
+mod unit_dependencies;
 mod unit_gaps;
 mod unit_loading;
 mod unrendered_edits;
 mod value_lines;
 mod variables;
 mod walk;
+mod withdrawn;
 mod workspace;
 
 pub(crate) use globs::SourcePattern;

@@ -86,7 +86,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     for (name, source) in proposer.loader.propose_applications() {
         proposer.try_source(&name, source);
     }
-    let mut roots = find_roots(&tree, &inventory);
+    let mut roots = find_roots(&tree, &inventory, &BTreeSet::new());
     roots.retain(|_, root| !root.deployer.has_destinations());
     for (root, DeployerRoot { deployer, entries }) in roots {
         let name = landscape_name(split_path(&root).1);

@@ -26,6 +26,9 @@ use crate::sources::landscapes::kustomize::{Kustomization, is_remote_reference};
 use crate::sources::landscapes::secrets::{SecretWords, may_hold_secrets};
 use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
 
+/// Starts the names of the temporary files with values.
+const INLINE_VALUES: &str = ".cpcap-values-";
+
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
 const SKIP_SCHEMA: &str = "--skip-schema-validation";
@@ -269,7 +272,7 @@ impl RenderJob {
 
     /// Adds Helm values that take precedence over the earlier ones.
     pub(crate) fn add_values(&mut self, text: String) {
-        let path = format!(".cpcap-values-{}.yaml", self.generated.len());
+        let path = format!("{INLINE_VALUES}{}.yaml", self.generated.len());
         self.flags.push(format!("--values=./{path}"));
         self.generated.insert(path, text);
     }
@@ -363,7 +366,14 @@ impl RenderJob {
             {
                 RenderError::MissingDependency(dependency)
             }
-            (RenderError::Renderer(program, ProcessError::Failed(message)), _) => {
+            (RenderError::Renderer(program, ProcessError::Failed(mut message)), _) => {
+                for path in self
+                    .generated
+                    .keys()
+                    .filter(|path| path.starts_with(INLINE_VALUES))
+                {
+                    message = message.replace(&format!("./{path}"), "the deployer's values");
+                }
                 RenderError::Renderer(
                     program,
                     ProcessError::Failed(self.secret_words(tree).mask(&message)),

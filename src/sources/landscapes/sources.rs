@@ -192,11 +192,11 @@ impl ManifestLoader<'_> {
     pub(crate) fn assemble(
         &mut self,
         name: Option<String>,
-        sides: [LoadedSources; 2],
+        [mut new, old]: [LoadedSources; 2],
     ) -> LandscapeManifests {
-        let units = self.compare_units(&sides[1].units, &sides[0].units);
-        let repeated = self.find_repeated(&sides[1].releases, &sides[0].releases);
-        let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
+        let units = self.compare_units(&old, &mut new);
+        let repeated = self.find_repeated(&old.releases, &new.releases);
+        let [new, old] = [new, old].map(|LoadedSources { mut manifests, .. }| {
             let mut seen = HashSet::new();
             manifests.retain(|input| seen.insert(input.file));
             self.add_embedded(&mut manifests);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
-use crate::base::coverage::UNRENDERED_EDIT;
+use crate::base::coverage::{NOT_APPLIED, UNRENDERED_EDIT};
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
 use crate::base::source::Source;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, RevisionUnits, UnitId};
@@ -13,16 +13,45 @@ use crate::sources::landscapes::content::{
     contains_gardener_objects, is_documentation, parse_documents,
 };
 use crate::sources::landscapes::deployers::{GapScope, ObjectReference, UnitGap};
-use crate::sources::landscapes::loaded::LoadedUnit;
+use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit};
 use crate::sources::landscapes::loader::{ManifestLoader, UNRENDERED};
+use crate::sources::landscapes::unit_dependencies::UnitGraph;
 
 impl ManifestLoader<'_> {
     /// Records the gaps of the units, and returns how they are applied.
     pub(crate) fn compare_units(
         &mut self,
-        old: &[Rc<LoadedUnit>],
-        new: &[Rc<LoadedUnit>],
+        old: &LoadedSources,
+        new: &mut LoadedSources,
     ) -> LandscapeUnits {
+        self.report_unit_gaps(&old.units, &new.units);
+        self.restore_stalled_units(old, new);
+        let mut current = list_apply_units(&new.units);
+        // Objects that only seem new are already there when the dry run is made.
+        for unit in &mut current {
+            if self.cache.is_repair && unit.mode == ApplyMode::Flux {
+                unit.mode = ApplyMode::ServerForce;
+            }
+        }
+        let previous = RevisionUnits::new(list_apply_units(&old.units));
+        let current = RevisionUnits::new(current);
+        self.report_broken_dependencies(
+            UnitGraph {
+                loaded: &old.units,
+                units: &previous,
+            },
+            UnitGraph {
+                loaded: &new.units,
+                units: &current,
+            },
+        );
+        LandscapeUnits {
+            old: self.base.map(|_| previous),
+            new: current,
+        }
+    }
+
+    fn report_unit_gaps(&mut self, old: &[Rc<LoadedUnit>], new: &[Rc<LoadedUnit>]) {
         let (old_units, new_units) = (index_units(old), index_units(new));
         for unit in new {
             let previous = old_units.get(&unit.apply.id).copied();
@@ -39,17 +68,6 @@ impl ManifestLoader<'_> {
         }
         for unit in old.iter().filter(|unit| !unit.children.is_empty()) {
             self.report_parent(unit, new_units.get(&unit.apply.id).copied(), new);
-        }
-        let mut current = list_apply_units(new);
-        // Objects that only seem new are already there when the dry run is made.
-        for unit in &mut current {
-            if self.cache.is_repair && unit.mode == ApplyMode::Flux {
-                unit.mode = ApplyMode::ServerForce;
-            }
-        }
-        LandscapeUnits {
-            old: self.base.map(|_| RevisionUnits::new(list_apply_units(old))),
-            new: RevisionUnits::new(current),
         }
     }
 
@@ -104,8 +122,7 @@ impl ManifestLoader<'_> {
             return;
         }
         let is_edited = other.is_some_and(|other| !has_gap(other, gap));
-        let has_objects =
-            |unit: &LoadedUnit| !unit.apply.members.is_empty() || !unit.children.is_empty();
+        let has_objects = LoadedUnit::has_objects;
         let changes_objects = || match other {
             Some(other) => self.has_other_objects(unit, other),
             None => has_objects(unit),
@@ -124,14 +141,41 @@ impl ManifestLoader<'_> {
                     })
             }
             GapScope::Cause => is_edited && is_head,
+            // The unit no longer reads that file, and has its own gap if that is a problem.
+            GapScope::Edit if !is_head && !self.is_changed(&gap.file) => false,
             GapScope::Edit => is_edited && has_objects(unit) && other.is_some_and(has_objects),
             GapScope::Addition => is_edited && is_head && has_objects(unit),
             GapScope::Cached(paths) => {
-                other.is_some() && !is_edited && self.has_edits_in(paths) && changes_objects()
+                if other.is_some()
+                    && !is_edited
+                    && let Some(file) = self.find_edit(paths)
+                    && changes_objects()
+                {
+                    let problem = format!(
+                        "is edited, but {} {}",
+                        self.display_name(&gap.file),
+                        gap.problem
+                    );
+                    self.add_gap_with_code(&file, NOT_APPLIED, &problem, &gap.help, true);
+                }
+                return;
             }
             GapScope::Unrendered(paths) => {
                 let is_added_or_removed = other.is_none() && self.base.is_some();
-                is_edited && is_head || is_added_or_removed || self.has_edits_in(paths)
+                // This gap also accounts for the values files that nothing else reads.
+                for path in paths.iter().filter(|path| **path != gap.file) {
+                    if self.base.is_some()
+                        && self.head.contains(path)
+                        && !self.cache.values_paths.contains(path)
+                        && !self.cache.loaded_paths.contains(path)
+                        && self.find_edit(std::slice::from_ref(path)).is_some()
+                    {
+                        let reason =
+                            format!("is read by {}, which was not rendered", unit.apply.id);
+                        self.cache.unchecked.entry(path.clone()).or_insert(reason);
+                    }
+                }
+                is_edited && is_head || is_added_or_removed || self.find_edit(paths).is_some()
             }
         };
         if is_blocking || matches!(gap.scope, GapScope::Unrendered(_)) {
@@ -152,16 +196,18 @@ impl ManifestLoader<'_> {
             .find(|object| object["kind"] == key.kind && object["metadata"]["name"] == key.name)
     }
 
-    fn has_edits_in(&self, paths: &[String]) -> bool {
+    /// Returns an edited file in one of `paths`.
+    pub(crate) fn find_edit(&self, paths: &[String]) -> Option<String> {
         let trees = std::iter::once(self.head).chain(self.base);
         trees
             .flat_map(|tree| paths.iter().flat_map(|path| tree.files_in(path)))
-            .any(|file| {
+            .find(|file| {
                 !is_documentation(file) && !self.is_excluded(file) && self.has_changed_data(file)
             })
+            .map(str::to_owned)
     }
 
-    fn has_other_objects(&self, unit: &LoadedUnit, other: &LoadedUnit) -> bool {
+    pub(crate) fn has_other_objects(&self, unit: &LoadedUnit, other: &LoadedUnit) -> bool {
         let list_own = |own: &LoadedUnit, other: &LoadedUnit| {
             let shared: HashSet<_> = other.manifests.iter().map(|input| input.file).collect();
             let files = own
@@ -201,11 +247,11 @@ impl ManifestLoader<'_> {
     }
 }
 
-fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
+pub(super) fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
     units.iter().map(|unit| (&unit.apply.id, &**unit)).collect()
 }
 
-fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
+pub(super) fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
     unit.gaps.iter().any(|own| own.cause == gap.cause)
 }
 

@@ -340,12 +340,18 @@ impl EditAnalysis<'_, '_> {
             for (_, line) in &lines {
                 written.add_line(line);
             }
+            let mut replaced = Scalars::default();
+            if let ([old], [_]) = (&change.old.code[hunk.old.clone()], &lines[..])
+                && let Some(line) = ValueLine::parse(old)
+            {
+                replaced.add_line(&line);
+            }
             // A line that was only indented or moved is not an edit.
             let old = change.old.code[hunk.old.clone()].iter();
             let old: HashSet<&str> = old.map(|line| line.trim()).collect();
             lines.retain(|(index, line)| {
                 !(old.contains(change.new.code[*index].trim())
-                    || effect.confirm(line, &written)
+                    || effect.confirm(line, &written, &replaced)
                     || self.is_foreign(input, line))
             });
             for (index, line) in lines {

@@ -78,11 +78,12 @@ impl Scalars {
         self
     }
 
-    /// Returns whether each value of a line is among these scalars. A template may rename its key,
-    /// but then no other key in the `hunk` may account for the value.
-    pub(crate) fn confirm(&self, line: &ValueLine<'_>, hunk: &Self) -> bool {
+    /// Returns whether each value that a line adds to the `replaced` ones is among these scalars. A
+    /// template may rename its key, but then no other key in the `hunk` may account for the value.
+    pub(crate) fn confirm(&self, line: &ValueLine<'_>, hunk: &Self, replaced: &Self) -> bool {
         let mut own = Self::default();
         own.add_line(line);
+        let own = own.without(replaced);
         !own.0.is_empty()
             && own.0.iter().all(|(value, keys)| {
                 self.0.get(value).is_some_and(|found| {

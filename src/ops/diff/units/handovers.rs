@@ -6,7 +6,7 @@ use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
 use crate::base::coverage::UNIT_CHANGED;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
+use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
 use crate::ops::diff::deletions::decide_deletion;
 use crate::ops::diff::objects::ComparedRevisions;
 use crate::ops::diff::{DeletionOutcome, EndangeredShoot};
@@ -21,13 +21,23 @@ struct Handover<'u> {
     to: Option<&'u ApplyUnit>,
 }
 
+impl<'u> Handover<'u> {
+    /// Names one of the two units. If they share a name, it is their generators that differ.
+    fn name(self, unit: &'u ApplyUnit) -> &'u UnitId {
+        match self.to.is_some_and(|to| to.id == self.from.unit.id) {
+            true => unit.owner(),
+            false => &unit.id,
+        }
+    }
+}
+
 fn list_handovers(units: &LandscapeUnits) -> Vec<Handover<'_>> {
     let members = units.old.iter().flat_map(RevisionUnits::memberships);
     // Nothing is known about a unit that only stands for a directory.
     let members = members.filter(|from| from.unit.definition.is_some());
     let handovers = members.filter_map(|from| {
         let owners = units.new.find_all(&from.member.key);
-        if owners.iter().any(|owner| owner.unit.id == from.unit.id) || !units.deletes(from) {
+        if owners.iter().any(|owner| owner.unit.is_same(from.unit)) || !units.deletes(from) {
             return None;
         }
         let to = owners.first().map(|owner| owner.unit);
@@ -104,8 +114,8 @@ pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
         is_deleted.then(|| EndangeredShoot {
             item,
             place: definition.unwrap_or_else(|| item.name_at()),
-            former_unit: &handover.from.unit.id,
-            new_unit: handover.to.map(|unit| &unit.id),
+            former_unit: handover.name(handover.from.unit),
+            new_unit: handover.to.map(|unit| handover.name(unit)),
         })
     });
     shoots.collect()
@@ -119,14 +129,14 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
         let outcome = predict_deletion(handover, forms);
         let is_open = matches!(outcome, None | Some(DeletionOutcome::Unconfirmed));
         let item = forms.new.filter(|_| is_open && forms.old.is_some())?;
-        Some((&handover.from.unit.id, (handover, item)))
+        Some((handover.name(handover.from.unit), (handover, item)))
     });
     for (unit, objects) in group_by_key(deleted) {
         let (handover, first) = objects[0];
         let names = name_objects(objects.iter().map(|(_, item)| *item));
         let condition = handover
             .to
-            .map(|to| format!(", unless {} takes over first", to.id));
+            .map(|to| format!(", unless {} takes over first", handover.name(to)));
         let mut message = format!(
             "{unit} tries to delete {names}{}",
             condition.unwrap_or_default()

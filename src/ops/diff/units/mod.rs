@@ -5,6 +5,7 @@
 
 mod handovers;
 mod self_healing;
+mod undeployed;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -152,6 +153,9 @@ impl<'a> UnitEffects<'a> {
         effects
             .notes
             .extend(self_healing::report_pinned_versions(&index, units));
+        effects
+            .notes
+            .extend(undeployed::report_added_shoots(objects, &index, sources));
         effects
             .notes
             .retain(|note| is_selected(note.place.file) || note.rule != NOT_APPLIED);

@@ -32,6 +32,8 @@ pub(crate) struct Definition {
     pub releases: Vec<HelmRelease>,
     /// The names and addresses of what it deploys, if that is elsewhere.
     pub remotes: Vec<String>,
+    /// The repository that `targets` are in, if no git remote has its URL. This may be a fork of it.
+    pub upstream: Option<String>,
     /// The source object that `targets` are relative to.
     pub source: Option<ObjectReference>,
     /// The files that define its source objects or parameters.
@@ -58,6 +60,7 @@ impl Definition {
             shallow_targets: Vec::new(),
             releases: Vec::new(),
             remotes: Vec::new(),
+            upstream: None,
             source: None,
             source_files: Vec::new(),
             values_files: Vec::new(),

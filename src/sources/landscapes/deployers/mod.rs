@@ -53,7 +53,7 @@ impl DeployerKind {
         Self::named(string_at(object, "/kind")).filter(|kind| kind.group == Some(group))
     }
 
-    fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         let mut kinds = DEPLOYERS.iter().flat_map(|deployer| deployer.kinds());
         kinds
             .find(|kind| kind.group.is_some() && kind.name == name)

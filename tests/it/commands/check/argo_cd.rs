@@ -65,14 +65,14 @@ fn list_namespaces(set: &str) -> Result<Vec<String>, String> {
         ("teams/.hidden/notes.txt", ""),
     ]);
     let ran = dir.run(&["lint", "--render", "--format", "json"]);
-    if ran.stderr.contains("warning") {
+    if ran.stderr.contains("warning:") {
         return Err(ran.stderr);
     }
     let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
     let findings = report["findings"].as_array().unwrap().iter();
     let mut namespaces: Vec<String> = findings
         .filter(|finding| finding["rule"] == "shoot/unknown-machine-type")
-        .map(|finding| finding["object"]["namespace"].as_str().unwrap().to_owned())
+        .map(|finding| finding["namespace"].as_str().unwrap().to_owned())
         .collect();
     namespaces.sort_unstable();
     Ok(namespaces)
@@ -173,6 +173,8 @@ fn generators_yield_one_application_for_each_parameter_set() {
         ),
     ] {
         let set = application_set(is_go, generator, namespace);
+        // Manifests that the Application does not modify would be validated as plain files.
+        let set = set.replace("path: shoots", "path: shoots, kustomize: {namePrefix: a}");
         let warning = list_namespaces(&set).expect_err(&set);
         assert!(warning.contains(reason), "{warning}");
     }

@@ -243,3 +243,13 @@ fn a_second_definition_in_one_landscape_is_an_error() {
     assert!(!fails(&report));
     assert_eq!(report["coverage"]["complete"], false);
 }
+
+#[test]
+fn a_placeholder_in_both_revisions_is_named_once() {
+    let placeholder = |name: &str| shoot(&format!("'${{{name}}}'"));
+    let dir = repository(&[("garden/web.yaml", &placeholder("OLD"))]);
+    dir.write("garden/web.yaml", placeholder("NEW"));
+    let report = dir.run(&["check", "--base", "main"]).stdout;
+    let count = report.matches("spec.kubernetes.version").count();
+    assert_eq!(count, 1, "{report}");
+}

@@ -276,7 +276,7 @@ fn a_chart_is_packaged_again_only_with_a_new_version() {
     let release = helm_release("web", "chart", "").replace("reconcileStrategy: Revision, ", "");
     let dir = chart_repository(&[(GARDEN, &release)]);
     let edit = ("chart/templates/shoot.yaml", RESIZE.1, RESIZE.2);
-    assert_edit(&dir, edit, &[UNKNOWN]);
+    assert_edit(&dir, edit, &["check/not-applied"]);
     assert_edit(&dir, (edit.0, "spec:", "# A comment\nspec:"), &[]);
     dir.write("chart/Chart.yaml", CHART.replace("1.0.0", "1.0.1"));
     assert_edit(&dir, edit, &[]);
@@ -382,6 +382,14 @@ fn a_source_that_did_not_change_is_rendered_once() {
     }
     commit(&dir);
     dir.write("overlays/5/kustomization.yaml", overlay(5, 30));
+    assert_eq!(count_runs(&dir, "kustomize"), 13);
+    let one_line = |maximum| {
+        let text = overlay(5, maximum).replace("- op", "- {op");
+        format!("{}}}\n", text.replace("\n      ", ", ").trim_end())
+    };
+    dir.write("overlays/5/kustomization.yaml", one_line(20));
+    commit(&dir);
+    dir.write("overlays/5/kustomization.yaml", one_line(30));
     assert_eq!(count_runs(&dir, "kustomize"), 13);
 
     // A chart with random output takes one more run, to tell that output from the effect of the edit.

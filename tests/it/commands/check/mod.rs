@@ -20,6 +20,7 @@ mod removals;
 #[cfg(unix)]
 mod renderers;
 mod sources;
+mod units;
 
 use std::collections::BTreeSet;
 use std::process::Command;

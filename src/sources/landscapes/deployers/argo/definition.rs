@@ -15,7 +15,9 @@ use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::select_fields;
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::helm::CHART_FILE;
-use crate::sources::repository::{FileTree, is_manifest_name, join_path, list_parents, split_path};
+use crate::sources::repository::{
+    FileTree, is_manifest_name, join_path, list_parents, normalize_url, split_path,
+};
 
 /// Adds the literal paths. The rest depends on other files, so `settings` keeps the object.
 pub(super) fn read(object: &Value, definition: &mut Definition) {
@@ -70,6 +72,9 @@ pub(super) fn add_source(
     let is_local = source.may_be_local(context);
     if is_local {
         source.read_overrides(tree);
+        if source.location().is_own(context) == Some(false) {
+            definition.upstream = Some(normalize_url(source.location().url));
+        }
     }
     let (files, helm) = (source.list_helm_files(), &source.spec["helm"]);
     for file in &files {

@@ -114,7 +114,10 @@ pub(super) fn build_job(
     }
     match (&helm["valuesObject"], string_at(helm, "/values")) {
         (Value::Null, "") => {}
-        (Value::Null, text) => job.add_values(text.to_owned()),
+        (Value::Null, text) => match find_unfilled_parameter(text) {
+            Some(key) => return Err(Unknown::MissingParameter(key.to_owned())),
+            None => job.add_values(text.to_owned()),
+        },
         (object, _) => job.add_values(object.to_string()),
     }
     builder.add_parameters(&mut job)?;
@@ -203,6 +206,20 @@ impl HelmJobBuilder<'_> {
         }
         Ok(())
     }
+}
+
+/// Finds a value that starts with an unquoted `{{key}}`, which Helm cannot parse. An ApplicationSet
+/// leaves that in place if no generator has the key.
+fn find_unfilled_parameter(values: &str) -> Option<&str> {
+    let mut keys = values.lines().filter_map(|line| {
+        let (_, value) = line
+            .split_once(": ")
+            .filter(|(key, _)| !key.contains('#'))?;
+        let (key, _) = value.trim_start().strip_prefix("{{")?.split_once("}}")?;
+        Some(key.trim())
+    });
+    // Other expressions are for the chart's `tpl`.
+    keys.find(|key| key.starts_with(char::is_alphabetic) && !key.contains(' '))
 }
 
 /// Returns whether a `helm` source can express the settings.

@@ -58,6 +58,7 @@ impl SyncPolicy {
                 namespace: string_at(metadata, "/namespace").to_owned(),
                 name: string_at(metadata, "/name").to_owned(),
             },
+            generator: None,
             definition: None,
             mode: find_mode(&options).unwrap_or(ApplyMode::Client),
             after: Vec::new(),

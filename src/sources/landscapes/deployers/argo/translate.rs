@@ -2,13 +2,16 @@
 
 use serde_json::{Value, json};
 
+use crate::base::source::units::UnitId;
 use crate::sources::landscapes::content::string_at;
 use crate::sources::landscapes::deployers::argo::application::Application;
 use crate::sources::landscapes::deployers::argo::directory::DirectoryFiles;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
 use crate::sources::landscapes::deployers::argo::sync::SyncPolicy;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
-use crate::sources::landscapes::deployers::argo::{definition, fields, helm, kustomize};
+use crate::sources::landscapes::deployers::argo::{
+    APPLICATION_SET, definition, fields, helm, kustomize,
+};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::find_unknown_fields;
 use crate::sources::landscapes::deployers::interface::UnitContext;
@@ -162,6 +165,11 @@ impl UnitBuilder<'_> {
             unit.definitions
                 .extend_from_slice(&application.parameter_files);
         }
+        unit.apply.generator = (self.owner.kind == APPLICATION_SET).then(|| UnitId {
+            kind: APPLICATION_SET.name,
+            namespace: unit.apply.id.namespace.clone(),
+            name: self.owner.name.clone(),
+        });
         // Names that were not evaluated repeat, but each unit needs an identity.
         if application.repetition > 0 {
             unit.apply.id.name += &format!("#{}", application.repetition);

@@ -35,7 +35,7 @@ impl Unknown {
             | Self::DuplicateName(_)
             | Self::Invalid(_) => "correct the mistake",
             Self::OtherRepository(_) => {
-                "if it is, add it with `git remote add`; otherwise use `cpcap check --rendered`"
+                "in a fork or mirror, add the `repoURL` with `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
             }
             Self::MissingRevision(_) => "fetch that revision",
             Self::SyncOption(_) | Self::Hook(_) => "remove it, and use `ServerSideApply=true`",

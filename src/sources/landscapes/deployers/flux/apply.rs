@@ -27,6 +27,7 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
     let is_suspended = object["spec"]["suspend"] == true;
     ApplyUnit {
         id: identify(&object["metadata"]),
+        generator: None,
         definition: None,
         mode,
         after: list_at(object, "/spec/dependsOn")
