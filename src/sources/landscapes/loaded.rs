@@ -1,12 +1,12 @@
 //! Collects the manifests and deployment units of one revision.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::source::units::ApplyUnit;
+use crate::base::source::units::{ApplyUnit, UnitId};
 use crate::sources::landscapes::deployers::UnitGap;
 use crate::sources::landscapes::overlaps::ReleaseOutput;
 use crate::sources::landscapes::render::ReleaseId;
@@ -37,6 +37,10 @@ impl LoadedUnit {
     pub(crate) fn has_objects(&self) -> bool {
         !self.apply.members.is_empty() || !self.children.is_empty()
     }
+}
+
+pub(super) fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
+    units.iter().map(|unit| (&unit.apply.id, &**unit)).collect()
 }
 
 impl LoadedSources {

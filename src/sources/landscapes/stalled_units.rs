@@ -8,9 +8,9 @@ use std::rc::Rc;
 use crate::base::source::FileId;
 use crate::base::source::units::UnitId;
 use crate::sources::landscapes::deployers::{DeployerKind, GapScope, ObjectReference, UnitGap};
-use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit};
+use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit, index_units};
 use crate::sources::landscapes::loader::ManifestLoader;
-use crate::sources::landscapes::unit_gaps::{has_gap, index_units};
+use crate::sources::landscapes::unit_gaps::has_gap;
 
 impl ManifestLoader<'_> {
     pub(crate) fn restore_stalled_units(&mut self, old: &LoadedSources, new: &mut LoadedSources) {

@@ -8,9 +8,8 @@ use crate::base::coverage::NOT_APPLIED;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
 use crate::sources::landscapes::content::parse_documents;
 use crate::sources::landscapes::deployers::{DEPLOYERS, Definition};
-use crate::sources::landscapes::loaded::LoadedUnit;
+use crate::sources::landscapes::loaded::{LoadedUnit, index_units};
 use crate::sources::landscapes::loader::ManifestLoader;
-use crate::sources::landscapes::unit_gaps::index_units;
 use crate::sources::repository::{FileTree, is_manifest_name};
 
 /// The units of one revision.

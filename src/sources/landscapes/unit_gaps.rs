@@ -1,6 +1,6 @@
 //! Compares the deployment units of two revisions, and reports the gaps that matter for the change.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::rc::Rc;
 
 use serde_json::Value;
@@ -13,7 +13,7 @@ use crate::sources::landscapes::content::{
     contains_gardener_objects, is_documentation, parse_documents,
 };
 use crate::sources::landscapes::deployers::{GapScope, ObjectReference, UnitGap};
-use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit};
+use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit, index_units};
 use crate::sources::landscapes::loader::{ManifestLoader, UNRENDERED};
 use crate::sources::landscapes::unit_dependencies::UnitGraph;
 
@@ -245,10 +245,6 @@ impl ManifestLoader<'_> {
             self.cache.unchecked.entry(path).or_insert(problem);
         }
     }
-}
-
-pub(super) fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
-    units.iter().map(|unit| (&unit.apply.id, &**unit)).collect()
 }
 
 pub(super) fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
