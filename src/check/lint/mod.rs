@@ -12,6 +12,7 @@ mod public;
 mod request;
 mod shoot;
 mod shoot_forecast;
+mod shoot_hazards;
 mod shoot_validation;
 mod stages;
 pub(crate) mod stored;

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
 use super::shoot_forecast::add_forecast_warnings;
+use super::shoot_hazards::add_hazards;
 use super::shoot_validation::{add_violations, is_stored};
 use crate::analysis::forecast::{ForecastSubject, build_image_lookup, plan_for_lint};
 use crate::analysis::landscape::DecodedObject;
@@ -241,6 +242,7 @@ pub(super) fn lint_shoot<'a>(
     let old = replaced.map(|(old, _)| old);
     add_violations(&view, old, &decision.validation, deployment, findings);
     uncertain_rejection::report_violations(&decision.uncertain, item, old, findings);
+    add_hazards(item, &decision.hazards, findings);
     add_forecast_warnings(&view, extension.images, is_blocked, findings);
 
     for rule in SHOOT_RULES.iter() {

@@ -5,6 +5,7 @@ mod bindings;
 mod config_maps;
 mod domains;
 mod extensions;
+mod subnets;
 
 use std::collections::HashSet;
 
@@ -47,6 +48,7 @@ pub(crate) fn check_neighbors<'a>(
     let mut findings = Vec::new();
     domains::check_domains(check, &mut findings);
     domains::check_primary_providers(check, &mut findings);
+    subnets::check_shared_networks(check, &mut findings);
     bindings::check_bindings(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
     config_maps::check_config_maps(check, &mut findings);

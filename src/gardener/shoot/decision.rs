@@ -15,7 +15,7 @@ use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
 use crate::gardener::shoot::unmanaged::{allow_any_image_version, is_unmanaged};
 use crate::gardener::shoot::validation::{
-    ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
+    Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
     ValidationOutcome, ValidationRequest, validate_in_environment,
 };
 use crate::gardener::shoot::webhook::{WebhookProfile, run_profile_check};
@@ -74,6 +74,7 @@ pub(crate) struct AdmissionDecision<'a> {
     /// The violations in all other fields.
     pub validation: ValidationOutcome,
     pub uncertain: Vec<UncertainViolation>,
+    pub hazards: Vec<Hazard>,
 }
 
 /// Runs every stage of the request, including those that the server would not reach.
@@ -144,7 +145,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };
-    let (validation, uncertain) =
+    let (validation, uncertain, hazards) =
         validate_in_environment(validation_request, new.profile.catalog(), environment);
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
@@ -162,6 +163,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         extension_errors,
         validation,
         uncertain,
+        hazards,
     }
 }
 

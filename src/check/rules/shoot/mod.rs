@@ -21,6 +21,8 @@ pub(crate) mod domain_in_use;
 pub(super) mod duplicate_name;
 mod duplicate_value;
 pub(crate) mod failing_maintenance;
+pub(crate) mod failing_nodes;
+pub(crate) mod failing_reconciliation;
 mod filtered_version_in_use;
 pub(super) mod forbidden_profile_move;
 mod forbidden_setting;
@@ -58,6 +60,7 @@ pub(super) mod repeated_zone;
 mod replaced_version;
 pub(super) mod retired_profile_name;
 pub(super) mod setting_out_of_range;
+pub(crate) mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
@@ -79,6 +82,7 @@ pub(crate) mod unregistered_type;
 pub(super) mod unresolvable_kubernetes_version;
 pub(super) mod unsupported_cri;
 pub(super) mod unsupported_value;
+pub(crate) mod unusable_network_range;
 mod upgrade_blocker;
 pub(super) mod volume_too_small;
 pub(super) mod workerless_setting;
@@ -163,6 +167,10 @@ pub static RULES: &[&Rule] = &[
     &blocked_update::RULE,
     &deprecated_setting::RULE,
     &overdue_rotation::RULE,
+    &failing_nodes::RULE,
+    &failing_reconciliation::RULE,
+    &unusable_network_range::RULE,
+    &skipped_rotation::RULE,
     &upgrade_blocker::RULE,
     &inferred_architecture::RULE,
     &deprecated_default_image::RULE,

@@ -70,6 +70,19 @@ pub(crate) fn report_violation(
     has_upgrade_target: bool,
     findings: &mut Vec<Finding>,
 ) {
+    let rule = rule_for(violation.kind);
+    report_violation_as(rule, violation, item, old, has_upgrade_target, findings);
+}
+
+/// Like [`report_violation`], under another rule than that of the violation's kind.
+pub(crate) fn report_violation_as(
+    rule: &'static Rule,
+    violation: &Violation,
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
+    has_upgrade_target: bool,
+    findings: &mut Vec<Finding>,
+) {
     let report = FindingBuilder::new(violation.span, &violation.reported_path, &violation.message);
     let mut report = match violation.phase {
         ValidationPhase::Static => report.origin(Origin::Static),
@@ -111,9 +124,7 @@ pub(crate) fn report_violation(
             report.safe_fix(title, edits)
         };
     }
-    rule_for(violation.kind)
-        .reporter_of(item, findings)
-        .report(report);
+    rule.reporter_of(item, findings).report(report);
     if let Some(finding) = findings.last_mut() {
         finding.error_type = violation.error_type;
         finding.value.clone_from(&violation.value);

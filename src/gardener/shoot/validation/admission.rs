@@ -14,7 +14,8 @@ use super::violation::ViolationKind::{
 
 /// The limit for the Shoot name and the project name together.
 const MAX_NAME_LENGTH: usize = 21;
-const RESERVED_RANGES: [&str; 3] = ["240.0.0.0/6", "244.0.0.0/8", "fd8f:6d53:b97a:1::/96"];
+pub(super) const RESERVED_RANGES: [&str; 3] =
+    ["240.0.0.0/6", "244.0.0.0/8", "fd8f:6d53:b97a:1::/96"];
 const ISSUER: &str = "authentication.gardener.cloud/issuer";
 const LIVE_MIGRATION: &str = "migration.gardener.cloud/live-migrate";
 

@@ -8,7 +8,7 @@ use super::violation::ViolationKind::{Malformed, Network};
 
 /// An address range. IPv4 ranges are stored as IPv4-mapped addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Cidr {
+pub(crate) struct Cidr {
     first: u128,
     last: u128,
     has_host_bits: bool,
@@ -46,6 +46,11 @@ impl Cidr {
 
     pub(crate) fn contains(self, other: Self) -> bool {
         self.is_ipv4() == other.is_ipv4() && self.first <= other.first && other.last <= self.last
+    }
+
+    /// A sort key with which a range precedes those that it contains.
+    pub(crate) fn outermost_first(self) -> (u128, u128) {
+        (self.first, !self.last)
     }
 
     pub(crate) fn overlaps(self, other: Self) -> bool {

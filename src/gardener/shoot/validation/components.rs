@@ -146,16 +146,20 @@ const VERTICAL_POD_AUTOSCALER: &[CheckRow] = &[
     row(&["maxAllowed"], Custom(validate_resource_list)),
 ];
 
-const WHOLE_AMOUNTS: &[CheckRow] = &[row(
-    &[
-        "kubeAPIServer.autoscaling.minAllowed",
-        "etcd.main.autoscaling.minAllowed",
-        "etcd.events.autoscaling.minAllowed",
-        "clusterAutoscaler.autoscaling.minAllowed",
-        "verticalPodAutoscaler.maxAllowed",
-    ],
-    Custom(warn_about_fractions),
-)];
+pub(super) const MINIMUM_RESOURCES: &[&str] = &[
+    "kubeAPIServer.autoscaling.minAllowed",
+    "etcd.main.autoscaling.minAllowed",
+    "etcd.events.autoscaling.minAllowed",
+    "clusterAutoscaler.autoscaling.minAllowed",
+];
+
+const WHOLE_AMOUNTS: &[CheckRow] = &[
+    row(MINIMUM_RESOURCES, Custom(warn_about_fractions)),
+    row(
+        &["verticalPodAutoscaler.maxAllowed"],
+        Custom(warn_about_fractions),
+    ),
+];
 
 pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
     let (kubernetes, version) = (context.new.kubernetes, context.new.version);
@@ -224,22 +228,31 @@ fn validate_resource_list(resources: ShootField<'_>) {
     }
 }
 
-fn warn_about_fractions(resources: ShootField<'_>) {
+/// Calls `visit` with each amount that is not whole, and with its unit.
+pub(super) fn visit_fractions(resources: ShootField<'_>, visit: fn(ShootField<'_>, &str)) {
     for (name, unit, nano_units) in [
         ("cpu", "millicores", 1_000_000),
         ("memory", "bytes", 1_000_000_000),
     ] {
         let field = resources.get(name);
-        let amount = field.read().quantity().value;
-        let amount = amount.as_ref().and_then(Quantity::nano_units);
-        if amount.is_some_and(|amount| amount % nano_units != 0) {
-            let predicate = format!(
-                "should be a whole number of {unit}; Gardener {} is expected to require that",
-                Behavior::WholeResourceAmounts.since()
-            );
-            field.warn(OutOfRange, predicate);
-        }
+        resources.collector.isolate(|| {
+            let amount = field.read().quantity().value;
+            let amount = amount.as_ref().and_then(Quantity::nano_units);
+            if amount.is_some_and(|amount| amount % nano_units != 0) {
+                visit(field, unit);
+            }
+        });
     }
+}
+
+fn warn_about_fractions(resources: ShootField<'_>) {
+    visit_fractions(resources, |field, unit| {
+        let predicate = format!(
+            "should be a whole number of {unit}; Gardener {} is expected to require that",
+            Behavior::WholeResourceAmounts.since()
+        );
+        field.warn(OutOfRange, predicate);
+    });
 }
 
 fn validate_proxy(proxy: ShootField<'_>, version: VersionGuard) {

@@ -10,6 +10,8 @@ use super::table::{CheckRow, check_rows, check_section, row};
 use super::version::VersionGuard;
 use super::violation::ViolationKind::Conflict;
 
+pub(super) const DEFAULT_IMAGE_GC_LOW: i64 = 40;
+pub(super) const DEFAULT_IMAGE_GC_HIGH: i64 = 50;
 const ALLOWLIST_POLICY: &str = "NeverVerifyAllowlistedImages";
 
 const KUBELET: &[CheckRow] = &[
@@ -136,8 +138,12 @@ fn validate_image_gc(kubelet: ShootField<'_>, is_cluster_wide: bool) {
         kubelet.get("imageGCLowThresholdPercent"),
         kubelet.get("imageGCHighThresholdPercent"),
     );
-    if let Some(low_value) = low.integer().or(is_cluster_wide.then_some(40))
-        && let Some(high_value) = high.integer().or(is_cluster_wide.then_some(50))
+    if let Some(low_value) = low
+        .integer()
+        .or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_LOW))
+        && let Some(high_value) = high
+            .integer()
+            .or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_HIGH))
         && low_value >= high_value
     {
         if low.is_set() {

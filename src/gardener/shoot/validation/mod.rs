@@ -19,6 +19,7 @@ mod features;
 mod field;
 mod formats;
 mod general;
+mod hazards;
 mod kubelet;
 mod metadata;
 mod networking;
@@ -26,6 +27,7 @@ mod operations;
 mod references;
 mod rotation;
 mod self_hosted;
+mod subnets;
 mod table;
 mod uncertain;
 mod update;
@@ -37,6 +39,7 @@ use std::collections::HashSet;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
+pub(crate) use cidr::Cidr;
 pub(crate) use cleanup::plan_cleanup;
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub use context::{ShootRevision, ValidationRequest};
@@ -44,7 +47,9 @@ pub(crate) use extensions::{ConfigSection, Extension};
 pub use extensions::{ShootConfigType, shoot_config_types};
 pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;
+pub(crate) use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
+pub(crate) use subnets::{NetworkLayout, SubnetField};
 pub(crate) use uncertain::UncertainViolation;
 pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 
@@ -64,7 +69,7 @@ pub fn validate_shoot(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
-    let (mut outcome, uncertain) =
+    let (mut outcome, uncertain, _) =
         validate_in_environment(request, profile, ShootEnvironment::default());
     let warnings = uncertain.into_iter().map(|uncertain| uncertain.warning);
     outcome.violations.extend(warnings);
@@ -72,12 +77,12 @@ pub fn validate_shoot(
 }
 
 /// Like [`validate_shoot`], with the checks that read other objects. Also returns the violations
-/// that an unknown field may void.
+/// that an unknown field may void, and the harmful settings that the server accepts.
 pub(super) fn validate_in_environment(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
     environment: ShootEnvironment<'_>,
-) -> (ValidationOutcome, Vec<UncertainViolation>) {
+) -> (ValidationOutcome, Vec<UncertainViolation>, Vec<Hazard>) {
     let collector = request.build_collector();
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
@@ -114,7 +119,7 @@ pub(super) fn validate_in_environment(
         skips_update_rules,
         provider_stopped_early,
     };
-    (outcome, uncertain)
+    (outcome, uncertain, hazards::find_hazards(&context))
 }
 
 fn validate_statically(context: &ValidationContext<'_, '_>) {

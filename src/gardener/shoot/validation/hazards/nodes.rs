@@ -1,0 +1,202 @@
+//! Settings with which a machine is not created, or its kubelet does not start.
+
+use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::quantity::Quantity;
+use crate::gardener::shoot::validation::context::ValidationContext;
+use crate::gardener::shoot::validation::field::ShootField;
+use crate::gardener::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
+use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, OutOfRange};
+
+/// The values that the kubelet demands with `protectKernelDefaults`.
+const PROTECTED_SYSCTLS: [(&str, i64); 6] = [
+    ("kernel.keys.root_maxbytes", 25_000_000),
+    ("kernel.keys.root_maxkeys", 1_000_000),
+    ("kernel.panic", 10),
+    ("kernel.panic_on_oops", 1),
+    ("vm.overcommit_memory", 1),
+    ("vm.panic_on_oom", 0),
+];
+
+/// Other names may be types that AWS has added since.
+const VOLUME_TYPES_WITHOUT_THROUGHPUT: [&str; 6] = ["gp2", "io1", "io2", "sc1", "st1", "standard"];
+
+type CapacityOf = for<'m> fn(&'m MachineType<'_>) -> Option<&'m Quantity>;
+
+/// Admission compares the cluster's reservations only with pools that have a `kubernetes` section.
+pub(super) fn check_reservations(context: &ValidationContext<'_, '_>) {
+    let (Some(kubelet), Some(catalog)) = (&context.new.defaulted.kubelet, context.profile) else {
+        return;
+    };
+    let resources: [(_, _, CapacityOf); 2] = [
+        (
+            "kubelet.kubeReserved.cpu",
+            &kubelet.reserved_cpu,
+            |machine| machine.cpu.value.as_ref(),
+        ),
+        (
+            "kubelet.kubeReserved.memory",
+            &kubelet.reserved_memory,
+            |machine| machine.memory.value.as_ref(),
+        ),
+    ];
+    for (path, reserved, capacity_of) in resources {
+        let Some(reserved) = &reserved.value else {
+            continue;
+        };
+        let check_pool = |pool: ShootField<'_>| {
+            let machine_type = pool.get("machine.type");
+            let machine = catalog.find_machine(machine_type.text())?;
+            let capacity = capacity_of(machine.machine_type)?;
+            if reserved < capacity || capacity.sign() <= 0 || pool.has("kubernetes.kubelet") {
+                return None;
+            }
+            let predicate = format!(
+                "reserves {reserved}, but machine type `{}` has only {capacity}, so the nodes of \
+                 pool `{}` cannot run pods once this is applied",
+                machine_type.text(),
+                pool.get("name").text()
+            );
+            let field = context.new.kubernetes.find(path)?;
+            let violation = field
+                .flag(OutOfRange, predicate)
+                .related(machine_type, "the pool's machine type")
+                .help("lower it, or give the pool its own `kubernetes.kubelet`");
+            violation.is_reported().then_some(())
+        };
+        for pool in context.new.workers.items() {
+            if context.collector.isolate(|| check_pool(pool)).is_some() {
+                break;
+            }
+        }
+    }
+}
+
+/// A pool's `sysctls` and `kubelet` each replace the cluster's as a whole.
+pub(super) fn check_sysctls(context: &ValidationContext<'_, '_>) {
+    let shoot = &context.new;
+    let mut checks_shared = shoot.defaulted.provider.workers_settings.is_some()
+        && shoot
+            .provider
+            .read()
+            .field("workersSettings")
+            .field("sysctls")
+            .is_set();
+    let mut workers = shoot.defaulted.workers.iter();
+    if !checks_shared && workers.all(|worker| worker.sysctls.is_empty()) {
+        return;
+    }
+    for pool in shoot.workers.items() {
+        context.collector.isolate(|| {
+            let kubelet = pool.find("kubernetes.kubelet");
+            let kubelet = kubelet.unwrap_or_else(|| shoot.kubernetes.get("kubelet"));
+            if kubelet.get("protectKernelDefaults").is_false() {
+                return;
+            }
+            if !pool.get("sysctls").is_empty() {
+                flag_protected_sysctls(pool.get("sysctls"));
+            } else if checks_shared {
+                let count = context.collector.count();
+                flag_protected_sysctls(shoot.provider.get("workersSettings.sysctls"));
+                checks_shared = context.collector.count() == count;
+            }
+        });
+    }
+}
+
+fn flag_protected_sysctls(sysctls: ShootField<'_>) {
+    for (key, value) in sysctls.entries() {
+        // A slash may take the place of a dot.
+        let is_named = |name: &str| key.split(['.', '/']).eq(name.split('.'));
+        let Some((_, required)) = PROTECTED_SYSCTLS.iter().find(|(name, _)| is_named(name)) else {
+            continue;
+        };
+        sysctls.collector.isolate(|| {
+            if let Ok(number) = value.text().trim().parse::<i64>()
+                && number != *required
+            {
+                let predicate = format!(
+                    "is {number}, but the kubelet requires {required}, so it fails on each new \
+                     node and at its next restart"
+                );
+                value.flag(Conflict, predicate).help(
+                    "remove it, or set `protectKernelDefaults: false` in the kubelet settings \
+                     that the pool uses",
+                );
+            }
+        });
+    }
+}
+
+/// The API server compares a pool's thresholds before gardenlet defaults the missing one.
+pub(super) fn check_image_gc(context: &ValidationContext<'_, '_>) {
+    let mut workers = context.new.defaulted.workers.iter();
+    if workers.all(|worker| worker.kubernetes.is_none()) {
+        return;
+    }
+    for kubelet in context.new.pool_fields("kubernetes.kubelet") {
+        context.collector.isolate(|| {
+            let low = kubelet.get("imageGCLowThresholdPercent");
+            let high = kubelet.get("imageGCHighThresholdPercent");
+            let (field, relation, other, default) = match (low.integer(), high.integer()) {
+                (Some(DEFAULT_IMAGE_GC_HIGH..), None) => {
+                    (low, "below", high, DEFAULT_IMAGE_GC_HIGH)
+                }
+                (None, Some(..=DEFAULT_IMAGE_GC_LOW)) => (high, "above", low, DEFAULT_IMAGE_GC_LOW),
+                _ => return,
+            };
+            let predicate = format!(
+                "is not {relation} {}, which defaults to {default}, so the kubelet fails to start \
+                 once this is applied",
+                other.label()
+            );
+            field.flag(Conflict, predicate).help(
+                "set both thresholds; a pool's `kubelet` inherits nothing from the cluster's",
+            );
+        });
+    }
+}
+
+pub(super) fn check_volume_throughput(context: &ValidationContext<'_, '_>) {
+    let mut workers = context.new.defaulted.workers.iter();
+    if context.request.provider != Some("aws")
+        || workers.all(|worker| worker.provider_config.is_none())
+    {
+        return;
+    }
+    for pool in context.new.workers.items() {
+        let config = pool.get("providerConfig");
+        context
+            .collector
+            .isolate(|| flag_throughput(config.get("volume"), || Some(pool.get("volume"))));
+        context.collector.isolate(|| {
+            for settings in config.get("dataVolumes").items() {
+                let is_named = |volume: &ShootField<'_>| {
+                    volume.get("name").text() == settings.get("name").text()
+                };
+                let find_volume = || pool.get("dataVolumes").items().find(is_named);
+                context
+                    .collector
+                    .isolate(|| flag_throughput(settings, find_volume));
+            }
+        });
+    }
+}
+
+fn flag_throughput<'a>(
+    settings: ShootField<'a>,
+    find_volume: impl FnOnce() -> Option<ShootField<'a>>,
+) {
+    if let Some(throughput) = settings.find("throughput")
+        && let Some(volume_type) = find_volume().map(|volume| volume.get("type"))
+        && VOLUME_TYPES_WITHOUT_THROUGHPUT.contains(&volume_type.text())
+    {
+        let predicate = format!(
+            "is not supported by volume type `{}`, so AWS refuses every new machine of the pool",
+            volume_type.text()
+        );
+        throughput
+            .flag(Conflict, predicate)
+            .related(volume_type, "the volume type")
+            .help("remove it, or use `gp3`");
+    }
+}

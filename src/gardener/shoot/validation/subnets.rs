@@ -1,0 +1,115 @@
+//! Where the InfrastructureConfig of each provider names its network and the subnets to create.
+
+use crate::base::model::cursor::Cursor;
+
+/// Field names below `infrastructureConfig.networks`.
+pub(crate) struct NetworkLayout {
+    provider: &'static str,
+    /// The provider's term for a network.
+    pub noun: &'static str,
+    /// The paths that together identify an existing network.
+    pub network: &'static [&'static str],
+    /// Whether they are names, which are unique only within one cloud account.
+    pub is_named: bool,
+    /// Whether the subnets of all regions share one address space.
+    pub is_global: bool,
+    /// The subnet of all nodes, by its current and its legacy name.
+    pub(super) workers: &'static [&'static str],
+    others: &'static [&'static str],
+    /// The same for each entry of `zones`.
+    pub(super) zone_workers: &'static [&'static str],
+    zone_others: &'static [&'static str],
+}
+
+const DEFAULTS: NetworkLayout = NetworkLayout {
+    provider: "",
+    noun: "VPC",
+    network: &["vpc.id"],
+    is_named: false,
+    is_global: false,
+    workers: &[],
+    others: &[],
+    zone_workers: &[],
+    zone_others: &[],
+};
+
+static LAYOUTS: [NetworkLayout; 6] = [
+    NetworkLayout {
+        provider: "alicloud",
+        zone_workers: &["workers", "worker"],
+        ..DEFAULTS
+    },
+    NetworkLayout {
+        provider: "aws",
+        zone_workers: &["workers"],
+        zone_others: &["public", "internal"],
+        ..DEFAULTS
+    },
+    NetworkLayout {
+        provider: "azure",
+        noun: "VNet",
+        network: &["vnet.name", "vnet.resourceGroup"],
+        is_named: true,
+        workers: &["workers"],
+        zone_workers: &["cidr"],
+        ..DEFAULTS
+    },
+    NetworkLayout {
+        provider: "gcp",
+        network: &["vpc.name"],
+        is_named: true,
+        is_global: true,
+        workers: &["workers", "worker"],
+        others: &["internal"],
+        ..DEFAULTS
+    },
+    NetworkLayout {
+        provider: "openstack",
+        noun: "network",
+        network: &["id"],
+        workers: &["workers", "worker"],
+        ..DEFAULTS
+    },
+    // A STACKIT Shoot in an existing network creates no subnet.
+    NetworkLayout {
+        provider: "stackit",
+        network: &[],
+        workers: &["workers", "worker"],
+        ..DEFAULTS
+    },
+];
+
+/// A field that holds the range of a subnet.
+#[derive(Clone, Copy)]
+pub(crate) struct SubnetField<'a> {
+    /// The index in `zones`, for a zonal subnet.
+    pub zone: Option<usize>,
+    pub name: &'static str,
+    pub value: Cursor<'a>,
+}
+
+impl NetworkLayout {
+    pub(crate) fn find(provider: &str) -> Option<&'static Self> {
+        LAYOUTS.iter().find(|layout| layout.provider == provider)
+    }
+
+    /// Lists the subnets that the extension creates.
+    pub(crate) fn list_subnets<'a>(&self, networks: Cursor<'a>) -> Vec<SubnetField<'a>> {
+        let mut subnets = Vec::new();
+        let mut add =
+            |owner: Cursor<'a>, zone, workers: &[&'static str], others: &[&'static str]| {
+                let read = |name: &&'static str| {
+                    let (name, value) = (*name, owner.field(name));
+                    (!value.string().is_empty()).then_some(SubnetField { zone, name, value })
+                };
+                subnets.extend(workers.iter().find_map(read));
+                subnets.extend(others.iter().filter_map(read));
+            };
+        add(networks, None, self.workers, self.others);
+        let zones = networks.field("zones").list(|zone| zone).value;
+        for (index, zone) in zones.into_iter().enumerate() {
+            add(zone, Some(index), self.zone_workers, self.zone_others);
+        }
+        subnets
+    }
+}
