@@ -362,8 +362,12 @@ fn describe_unused_values(source: &ManifestSource, trial: &TrialOutcome) -> Stri
         TrialOutcome::Empty => "renders no Gardener objects",
         TrialOutcome::Failed(_) | TrialOutcome::RendererMissing => "does not render",
     };
+    let cause = match trial {
+        TrialOutcome::Failed(error) => format!(". {error}"),
+        _ => String::new(),
+    };
     format!(
-        "`{}` was left out: it {reason}; add the values file to a landscape, or to `exclude`",
+        "`{}` was left out: it {reason}; add the values file to a landscape, or to `exclude`{cause}",
         format_source(source)
     )
 }

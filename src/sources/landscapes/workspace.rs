@@ -254,7 +254,8 @@ impl<'a> Workspace<'a> {
                 .any(|gap| gap.code == EMPTY_LANDSCAPE || gap.effect == GapEffect::Blocking)
         };
         if !landscapes.iter().any(has_objects) {
-            let message = "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository, so nothing was validated";
+            let message =
+                "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository";
             let help = format!(
                 "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered`"
             );

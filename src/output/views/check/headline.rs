@@ -6,7 +6,7 @@ use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
-    describe_maintenance, describe_restarts, name_shoots,
+    describe_maintenance, describe_restarts, describe_unapplied_files, name_shoots,
 };
 
 /// The result of a check in one or more landscapes.
@@ -39,14 +39,22 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_failure(self) -> String {
-        let unknown = describe_gaps(self.summary, |gap| gap.fails);
+        let unapplied = describe_unapplied_files(self.summary);
+        let unknown = describe_gaps(self.summary, |gap| {
+            gap.fails && gap.kind != CoverageGap::NotApplied
+        });
         let Some((kind, scope)) = self.failures.most_important() else {
-            return format!("the result is unknown, because {}", join_with_and(&unknown));
+            let reasons = join_with_and(&unknown);
+            return match unapplied {
+                None => format!("the result is unknown, because {reasons}"),
+                Some(clause) if unknown.is_empty() => clause,
+                Some(clause) => format!("{clause}; the rest is unknown, because {reasons}"),
+            };
         };
         let entries = self.entries.iter();
         let problems = entries.filter(|entry| entry.marker == EntryMarker::Failure);
         let clause = describe_consequence(kind, scope);
-        match problems.count() + unknown.len() {
+        match problems.count() + unknown.len() + usize::from(unapplied.is_some()) {
             0 | 1 => clause,
             count => format!("{clause} ({count} problems in all)"),
         }

@@ -55,17 +55,30 @@ pub(crate) fn describe_gaps(
     is_listed: impl Fn(&RecordedGap) -> bool,
 ) -> Vec<String> {
     let gaps: Vec<_> = summary.gaps().iter().filter(|gap| is_listed(gap)).collect();
-    let describe = |gaps: &[&RecordedGap]| match gaps {
-        [gap] if gap.subject.chars().count() <= MAX_SUBJECT_CHARS => {
-            describe_gap(gap.kind, &gap.subject)
-        }
-        _ => describe_gap(
-            gaps[0].kind,
-            &pluralize(gaps.len(), name_kind(gaps[0].kind)),
-        ),
+    let describe = |gaps: &[&RecordedGap]| {
+        let kind = gaps[0].kind;
+        describe_gap(kind, &name_subjects(gaps, name_kind(kind)))
     };
     let kinds = gaps.chunk_by(|first, second| first.kind == second.kind);
     kinds.map(describe).collect()
+}
+
+/// Describes the edits that fail because they have no effect. Unlike other gaps, they have a known
+/// result.
+pub(crate) fn describe_unapplied_files(summary: &Summary) -> Option<String> {
+    let is_unapplied = |gap: &&RecordedGap| gap.fails && gap.kind == CoverageGap::NotApplied;
+    let gaps: Vec<_> = summary.gaps().iter().filter(is_unapplied).collect();
+    (!gaps.is_empty()).then(|| {
+        let files = name_subjects(&gaps, "file");
+        format!("the deployer would not apply the change to {files}")
+    })
+}
+
+fn name_subjects(gaps: &[&RecordedGap], noun: &str) -> String {
+    match gaps {
+        [gap] if gap.subject.chars().count() <= MAX_SUBJECT_CHARS => gap.subject.clone(),
+        _ => pluralize(gaps.len(), noun),
+    }
 }
 
 /// The noun for the subjects of a gap.

@@ -28,7 +28,7 @@ mod text;
 mod timeline;
 
 pub use changes::EditEffects;
-pub(crate) use coverage::{CoverageJson, describe_gaps};
+pub(crate) use coverage::{CoverageJson, describe_gaps, describe_unapplied_files};
 pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub(crate) use impacts::describe_entry;
