@@ -32,10 +32,10 @@ const STYLES: Styles = Styles::styled()
     .literal(AnsiColor::Cyan.on_default().bold())
     .placeholder(AnsiColor::Cyan.on_default());
 
-/// Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots offline.
+/// Validate Gardener Shoots and CloudProfiles, and predict what a change does to clusters.
 ///
 /// Reports API server validation errors with field path and line, plus problems that the API server
-/// does not catch.
+/// does not catch. Contacts a cluster only with --live, and never stores anything there.
 ///
 /// A Shoot is a Kubernetes cluster. A CloudProfile lists the versions, machine images and machine
 /// types that Shoots can use. A NamespacedCloudProfile extends a parent CloudProfile for one project.
@@ -53,11 +53,13 @@ const EXAMPLES: &str = "\
 Exit codes: 0 success, 1 problems found, 2 invalid usage or unreadable input.
 
 Examples:
-  cpcap lint profile.yaml                     # Validate a profile
+  cpcap lint shoot.yaml --live                # Validate a Shoot against its live profile
+  cpcap check --live                          # Check a branch before merging it
+  cpcap maintain --live --until 90d           # Forecast the upgrades of the next 90 days
   cpcap match --machine-type m5.large         # List compatible images
-  cpcap check                                 # Check a change before merging it
+  cpcap retire kubernetes 1.32.8 --live       # Plan the removal of a version
   cpcap explain capability/unregistered-name  # Read about a lint rule
-  cpcap lint --help                           # Show all options of a command";
+  cpcap lint -h                               # List the options of a command";
 
 #[derive(Debug, Subcommand)]
 pub(super) enum CliCommand {

@@ -1,5 +1,5 @@
-//! Lays out the help: groups the commands by task, shortens `-h`, and wraps examples to the
-//! terminal width.
+//! Lays out the help: groups the commands by user and task, shortens `-h`, and wraps examples
+//! to the terminal width.
 
 use std::borrow::Cow;
 
@@ -22,15 +22,13 @@ const LINE_CONTINUATION: &str = " \\";
 
 /// The headings of `cpcap --help`. Commands that are not listed here appear under "Set up".
 const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
-    ("Get started", &["lint", "match"]),
-    ("Review changes", &["check", "diff"]),
+    ("Get started", &["init", "lint", "check"]),
+    ("For Shoot owners", &["maintain", "match", "table"]),
+    ("For operators", &["add", "uses", "retire", "migrate"]),
     (
-        "Inspect profiles and Shoots",
-        &[
-            "table", "uses", "resolve", "maintain", "render", "verbs", "report",
-        ],
+        "Inspect and compare",
+        &["diff", "resolve", "render", "verbs", "report"],
     ),
-    ("Edit profiles", &["add", "retire", "migrate"]),
     ("Reference", &["rules", "explain", "schema", "man"]),
 ];
 

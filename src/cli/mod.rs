@@ -78,7 +78,7 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
     let (cli, matches) =
         match parsed.and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
             Ok(parsed) => parsed,
-            Err(error) => return print_help_or_usage_error(&error, io, plugin),
+            Err(error) => return print_help_or_usage_error(error, io, plugin),
         };
     if let Some((name, options)) = matches.subcommand()
         && io.stderr_terminal
@@ -95,7 +95,16 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
 }
 
 /// Prints a clap "error", which may also be the requested help or version.
-fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool) -> Exit {
+fn print_help_or_usage_error(mut error: clap::Error, io: &mut Io<'_>, plugin: bool) -> Exit {
+    let asks_for_upgrade = matches!(
+        error.get(ContextKind::InvalidSubcommand),
+        Some(ContextValue::String(word)) if word == "upgrade" || word == "update"
+    );
+    if asks_for_upgrade {
+        // The most similar name is `migrate`, which has nothing to do with versions.
+        error.remove(ContextKind::SuggestedSubcommand);
+        error.remove(ContextKind::Suggested);
+    }
     let terminal = if error.use_stderr() {
         io.stderr_terminal
     } else {
@@ -121,6 +130,10 @@ fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool)
         && word.contains(['.', '/'])
     {
         io.complain(&format!("to validate a file, run: cpcap lint {word}"));
+    }
+    if asks_for_upgrade {
+        io.complain("to forecast the upgrades of Shoots, run: cpcap maintain");
+        io.complain("to find what blocks one, run: cpcap lint --target-kubernetes VERSION");
     }
     if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(flag)) if flag == "-o" || flag == "--output")
     {

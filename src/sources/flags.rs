@@ -47,8 +47,9 @@ pub(crate) struct StoredArgs {
     /// Read the live objects from an export.
     ///
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
-    /// or `-` for stdin. It supplies the Shoots and profiles that are not in the repository, and
-    /// the current state of those that are. Can be repeated.
+    /// ideally with `--show-managed-fields`, or `-` for stdin. Project members use `-n NAMESPACE`
+    /// instead of `-A`. It supplies the Shoots and profiles that are not in the repository, and the
+    /// current state of those that are. Can be repeated.
     #[arg(long, value_name = "[LANDSCAPE=]FILE", help_heading = "Input")]
     pub stored: Vec<PathBuf>,
     /// Read the live objects with `kubectl get`.
@@ -79,7 +80,7 @@ pub(crate) struct StoredArgs {
 /// Selects a landscape and controls Helm and Kustomize.
 #[derive(Clone, Debug, Default, Args)]
 pub(crate) struct LandscapeArgs {
-    /// Use only this landscape (environment).
+    /// Use only this landscape (Gardener installation).
     ///
     /// A landscape is one Gardener installation, defined under `landscapes` in .cpcap.yaml.
     #[arg(long, value_name = "NAME", help_heading = "Input")]

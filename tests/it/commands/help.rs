@@ -98,13 +98,13 @@ fn short_help_has_one_line_per_option_and_at_most_60_lines() {
 }
 
 #[test]
-fn the_overview_lists_every_command_once_with_lint_and_match_first() {
+fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     let help = printed(&["--help"], 100);
     let lines = help.lines().take_while(|line| *line != "Options:");
     let mut listed: Vec<&str> = lines
         .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
         .collect();
-    assert_eq!(listed[..2], ["lint", "match"]);
+    assert_eq!(listed[..3], ["init", "lint", "check"]);
     let cli = cpcap::cli::Cli::command();
     let mut defined: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();
     listed.sort_unstable();

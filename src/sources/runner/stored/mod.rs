@@ -29,7 +29,8 @@ use source::ExportSource;
 use unnamed::{reject_failure_status, verify_unnamed_exports};
 
 /// The command that writes an export.
-const EXPORT_COMMAND: &str = "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml";
+const EXPORT_COMMAND: &str =
+    "kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml --show-managed-fields";
 
 /// Reads each export once, and adds its objects to the landscapes that it applies to.
 pub(super) fn load_stored_objects(
