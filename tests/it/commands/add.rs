@@ -6,20 +6,20 @@ use std::fs;
 
 use serde_json::Value;
 
+use super::migrate::{PROVIDERS, legacy_profile};
 use crate::common::{Dir, Ran};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
 
-/// The profiles from the migration examples: each provider, in legacy and capability format.
+/// A profile of each provider, in legacy and in capability format.
 fn profiles() -> Vec<String> {
-    let page = fs::read_to_string("docs/reference/migration-examples.md").unwrap();
-    let profiles: Vec<String> = page
-        .split("```yaml\n")
-        .skip(1)
-        .map(|part| part.split("```").next().unwrap().to_owned())
-        .collect();
-    assert_eq!(profiles.len(), 16);
-    profiles
+    let both_formats = |provider| {
+        let legacy = legacy_profile(provider);
+        let dir = Dir::with(&[("profile.yaml", legacy.as_str())]);
+        let migrated = dir.run(&["migrate", "--now", NOW, "profile.yaml"]).stdout;
+        [legacy, migrated]
+    };
+    PROVIDERS.into_iter().flat_map(both_formats).collect()
 }
 
 const SHOOTS: &str = "\

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 
-use crate::common::{Dir, Ran, golden, root};
+use crate::common::{Dir, Ran, root};
 use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
 use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap::analysis::resolution::parents::ParentIndex;
@@ -19,7 +19,7 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::ops::migrate::{FileRevision, MigrationVerification, VerificationRequest};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
-const PROVIDERS: [&str; 8] = [
+pub(super) const PROVIDERS: [&str; 8] = [
     "aws",
     "azure",
     "gcp",
@@ -828,33 +828,21 @@ fn public_files_are_migrated() {
     assert!(migrated > 15, "{migrated}");
 }
 
-/// The page shows a profile for each provider, before and after migration.
+/// A small profile of `provider` without capabilities.
+pub(super) fn legacy_profile(provider: &str) -> String {
+    let path = format!("testdata/cases/edit/migrate-providers/{provider}.yaml");
+    fs::read_to_string(root().join(path)).unwrap()
+}
+
 #[test]
-fn documented_examples_match_the_output() {
-    let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
-    let mut out = String::new();
-    let mut rest = page.as_str();
-    let mut shown = 0;
-    const AFTER: &str = "\nbecomes\n\n```yaml\n";
-    while let Some(at) = rest.find(AFTER) {
-        let before = rest[..at].trim_end().strip_suffix("```").unwrap();
-        let old = &before[before.rfind("```yaml\n").unwrap() + 8..];
-        let dir = Dir::with(&[("profile.yaml", old)]);
+fn the_example_of_each_provider_keeps_its_images() {
+    for provider in PROVIDERS {
+        let old = legacy_profile(provider);
+        let dir = Dir::with(&[("profile.yaml", old.as_str())]);
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
-        assert_eq!(artifacts(old), artifacts(&ran.stdout));
-        out.push_str(&rest[..at + AFTER.len()]);
-        out.push_str(&ran.stdout);
-        rest = &rest[at + AFTER.len()..];
-        rest = &rest[rest.find("```\n").unwrap()..];
-        shown += 1;
+        assert_eq!(artifacts(&old), artifacts(&ran.stdout), "{provider}");
     }
-    out.push_str(rest);
-    assert_eq!(shown, PROVIDERS.len());
-    for provider in PROVIDERS {
-        assert!(page.contains(&format!("type: {provider}\n")), "{provider}");
-    }
-    golden("docs/reference/migration-examples.md", &out);
 }
 
 fn small(provider: &str, images: &str) -> String {

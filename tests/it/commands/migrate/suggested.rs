@@ -5,20 +5,14 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::{NOW, PROVIDERS, artifacts, code, errors_of, text_of};
-use crate::common::{Dir, root};
+use super::{NOW, PROVIDERS, artifacts, code, errors_of, legacy_profile, text_of};
+use crate::common::Dir;
 
 const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:small"];
 
-/// A provider's legacy profile from the migration examples.
 fn example_profile(provider: &str) -> Value {
-    let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
-    let yaml = page
-        .split("```yaml\n")
-        .map(|rest| rest.split("```").next().unwrap())
-        .find(|text| text.contains(&format!("  type: {provider}\n")))
-        .unwrap();
-    let documents = cpcap::base::yaml::read(yaml);
+    let yaml = legacy_profile(provider);
+    let documents = cpcap::base::yaml::read(&yaml);
     let tree = &documents[0].tree;
     tree.to_json(tree.root().unwrap())
 }
