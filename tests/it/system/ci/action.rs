@@ -7,8 +7,8 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 use super::{
-    bash, directory, example_files, file, mock_installers, publish_release, pull_request, run,
-    text, yaml,
+    bash, directory, example_files, file, misspelled_profile, mock_installers, publish_release,
+    pull_request, run, text, yaml,
 };
 use crate::common::{Dir, golden};
 
@@ -362,10 +362,7 @@ fn the_action_runs() {
     );
     // Inputs are never evaluated by the shell.
     let odd = "a b/$(touch pwned)'\"; touch pwned #.yaml";
-    dir.write(
-        odd,
-        example_files(&file("docs/guide/ci.md"))["landscape/profile.yaml"].clone(),
-    );
+    dir.write(odd, misspelled_profile());
     let (ran, _) = act(
         &dir,
         &action,
@@ -584,7 +581,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
 #[test]
 #[ignore = "requires Kustomize"]
 fn the_action_renders_on_a_push() {
-    let profile = &example_files(&file("docs/guide/ci.md"))["landscape/profile.yaml"];
+    let profile = &misspelled_profile();
     let overlay = "resources: [profile.yaml]\npatches:\n- target: {kind: CloudProfile}\n  \
         patch: |\n    - op: replace\n      path: /spec/kubernetes/versions/0/classification\n      value: VALUE\n";
     let with = BTreeMap::from([("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned())]);

@@ -63,8 +63,15 @@ fn example_files(page: &str) -> BTreeMap<String, String> {
     files
 }
 
+/// A profile whose only mistake is the classification `suported`.
+fn misspelled_profile() -> String {
+    file("testdata/ci/misspelled.yaml")
+}
+
+/// Creates the files of a page, and a landscape with a mistake for them to find.
 fn directory(page: &str) -> Dir {
     let dir = Dir::new();
+    dir.write("landscape/profile.yaml", misspelled_profile());
     for (name, text) in example_files(page) {
         dir.write(&name, text);
     }
@@ -147,6 +154,7 @@ fn the_git_hook_prevents_a_commit() {
     for (name, text) in example_files(&page) {
         dir.write(&name, text);
     }
+    dir.write("landscape/profile.yaml", misspelled_profile());
     let committed = git(
         "chmod +x .git/hooks/pre-commit && echo x > note.txt && git add note.txt && git commit \
          -qm note",
@@ -161,9 +169,8 @@ fn the_git_hook_prevents_a_commit() {
     );
 }
 
-/// Creates a branch that adds the guide's typo, and mock programs that record their arguments.
+/// Creates a branch that adds a typo, and mock programs that record their arguments.
 fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
-    let page = file("docs/guide/ci.md");
     let dir = Dir::new();
     let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
     let path = format!(
@@ -181,7 +188,7 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     ] {
         env.push((subject, "a@example.org".to_owned()));
     }
-    let profile = &example_files(&page)["landscape/profile.yaml"];
+    let profile = misspelled_profile();
     dir.write(
         "landscape/profile.yaml",
         profile.replace("suported", "supported"),
@@ -263,6 +270,44 @@ fn documented_shell_commands_fail_on_a_bad_branch() {
         "{}",
         text(&ran)
     );
+}
+
+#[test]
+#[ignore = "requires jq"]
+fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
+    let page = file("docs/guide/ci.md");
+    let section = page.split_once("## Your own rules").unwrap().1;
+    let block = section.split_once("```sh\n").unwrap().1;
+    let script = block.split_once("```").unwrap().0;
+    let violation = "garden-prod/web: pool blue may only roll in its maintenance window\n";
+    for (namespace, is_confined, new_values, expected) in [
+        (
+            "garden-prod",
+            false,
+            "size: 80Gi}\n      minimum: 2",
+            violation,
+        ),
+        ("garden-prod", true, "size: 80Gi}\n      minimum: 2", ""),
+        ("garden-prod", false, "size: 50Gi}\n      minimum: 3", ""),
+        ("garden-dev", false, "size: 80Gi}\n      minimum: 2", ""),
+    ] {
+        let (dir, env) = pull_request();
+        let shoot = file("testdata/diff/shoot.yaml").replace("garden-shop", namespace)
+            + "  maintenance:\n    confineSpecUpdateRollout: "
+            + if is_confined { "true\n" } else { "false\n" };
+        dir.write("landscape/profile.yaml", file("testdata/diff/old.yaml"));
+        dir.write("landscape/web.yaml", &shoot);
+        let merge = "git add landscape && git commit -qm shoot && \
+            git update-ref refs/remotes/origin/main HEAD";
+        assert!(run(&dir, merge, &env).status.success());
+        let edited = shoot.replacen("size: 50Gi}\n      minimum: 2", new_values, 1);
+        assert_ne!(edited, shoot);
+        dir.write("landscape/web.yaml", edited);
+        let ran = run(&dir, script, &env);
+        assert!(text(&ran).contains(" Passed"), "{}", text(&ran));
+        assert_eq!(String::from_utf8_lossy(&ran.stderr), expected);
+        assert_eq!(ran.status.code(), Some(i32::from(!expected.is_empty())));
+    }
 }
 
 #[test]
