@@ -136,5 +136,15 @@ fn list_shoot_configs(shoot: Cursor<'_>) -> Vec<DecodedSection> {
         "spec.networking".into(),
         of_network,
     );
+    let entries = spec.field("extensions").list(|entry| entry);
+    for (index, entry) in entries.iter().enumerate() {
+        // Nothing decodes the configuration of a disabled entry.
+        if entry.field("disabled").boolean().value != Some(true)
+            && let Some((addon, section)) = Extension::find_addon(*entry.field("type").string())
+        {
+            let path = FieldPath::from("spec.extensions").index(index);
+            add(section, *entry, path, Some(addon));
+        }
+    }
     configs
 }

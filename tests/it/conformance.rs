@@ -47,6 +47,11 @@ const AREAS: &[(&str, &str, Comparison)] = &[
         "extension-configs",
         shoot_validation::agrees,
     ),
+    (
+        "provider-shoot",
+        "addon-configs",
+        shoot_validation::agrees_on_addon,
+    ),
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", compare_documents),
@@ -101,7 +106,7 @@ fn has_optional_recordings(file: &str) -> bool {
 /// All areas with written or generated inputs.
 fn areas() -> Vec<Area> {
     let core = AREAS.iter().map(|(area, file, agrees)| {
-        // Two files hold cases of this area.
+        // Several files hold cases of this area.
         let name = if *area == "provider-shoot" {
             file
         } else {
@@ -280,6 +285,24 @@ fn recorded_shoot_admission_agrees() {
 #[test]
 fn recorded_shoot_validation_agrees() {
     compare_areas(areas(), |area| area.contains("shoot") && area != "shoot");
+}
+
+/// Most rules of the add-ons have only one case, which a sample would miss.
+#[test]
+fn all_recorded_addon_answers_agree() {
+    if recorded::is_overridden() {
+        return;
+    }
+    let cases = recorded::cases("addon-configs");
+    let disagreements: Vec<_> = cases
+        .iter()
+        .filter_map(|case| {
+            let error = shoot_validation::agrees_on_addon(case).err()?;
+            Some(format!("{}: {error}", case["id"]))
+        })
+        .collect();
+    assert!(cases.len() >= 300, "only {} cases", cases.len());
+    assert!(disagreements.is_empty(), "{disagreements:#?}");
 }
 
 /// Returns the number of cases that were skipped.

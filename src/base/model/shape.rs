@@ -105,6 +105,18 @@ pub fn check_at(
     check_object(tree, object, root, path, false)
 }
 
+/// Like [`check`], but matches field names in any case, as Go's `encoding/json` does.
+pub(crate) fn check_ignoring_case(
+    tree: &Tree<'_>,
+    object: NodeId,
+    root: &'static Type,
+) -> Vec<ShapeProblem> {
+    let mut checker = ShapeChecker::new(tree, false);
+    checker.ignores_case = true;
+    checker.value(object, None, &Shape::Object(root), &Path::ROOT);
+    checker.problems
+}
+
 /// Whether a value would decode in a field of this shape.
 pub(crate) fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
     let mut checker = ShapeChecker::new(tree, false);
@@ -131,6 +143,7 @@ struct ShapeChecker<'a> {
     unknown: HashSet<&'a str>,
     /// Whether the fields of previews are known.
     preview: bool,
+    ignores_case: bool,
 }
 
 /// The number of distinct unknown field names per object that get spelling suggestions.
@@ -143,6 +156,7 @@ impl<'a> ShapeChecker<'a> {
             problems: Vec::new(),
             unknown: HashSet::new(),
             preview,
+            ignores_case: false,
         }
     }
 
@@ -220,14 +234,17 @@ impl<'a> ShapeChecker<'a> {
         for entry in tree.entries(node) {
             let name = tree.key(entry.key);
             let path = path.field(name);
-            let preview_field = || {
+            let other_field = || {
                 if self.preview {
                     schema.preview_field(name)
+                } else if self.ignores_case {
+                    let mut fields = schema.fields.iter();
+                    fields.find(|field| field.name.eq_ignore_ascii_case(name))
                 } else {
                     None
                 }
             };
-            if let Some(field) = schema.field(name).or_else(preview_field) {
+            if let Some(field) = schema.field(name).or_else(other_field) {
                 self.value(entry.value, Some(entry.key), &field.shape, &path);
             } else if name == "sops"
                 && tree.root() == Some(node)

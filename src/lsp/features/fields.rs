@@ -1,6 +1,7 @@
 //! Finds the YAML nodes that enclose an offset, with their schema types.
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::schema::{Field, Shape, Type, root};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
@@ -34,6 +35,8 @@ impl EnclosingNode {
 pub(super) struct SchemaField {
     pub owner: &'static Type,
     pub field: &'static Field,
+    /// The map that has it.
+    pub map: NodeId,
     /// The location of its key.
     pub key: Span,
 }
@@ -62,7 +65,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
                 let Some(value) = find_value(tree, node, key) else {
                     break;
                 };
-                let (shape, field) = child_schema(item, shape, key, value);
+                let (shape, field) = child_schema(item, shape, node, key, value);
                 (value, shape, field, Some(key))
             }
             TreeStep::Item(_, element) => match shape {
@@ -89,6 +92,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
 fn child_schema(
     item: &DecodedObject<'_>,
     shape: Option<Shape>,
+    map: NodeId,
     key: NodeId,
     value: NodeId,
 ) -> (Option<Shape>, Option<SchemaField>) {
@@ -98,28 +102,33 @@ fn child_schema(
             let Some(field) = owner.field(tree.key(key)) else {
                 return (None, None);
             };
+            let key = tree.span(key);
+            let located = SchemaField {
+                owner,
+                field,
+                map,
+                key,
+            };
             let shape = match field.shape {
                 Shape::Raw => schemas::provider_config_type(tree, value)
                     .or_else(|| {
-                        let (extension, section) = find_shoot_config(item, owner, field.name)?;
+                        let (extension, section) = find_shoot_config(item, located)?;
                         extension.schema(section)
                     })
                     .map(Shape::Object),
                 shape => Some(shape),
             };
-            let key = tree.span(key);
-            (shape, Some(SchemaField { owner, field, key }))
+            (shape, Some(located))
         }
         Some(Shape::Map(inner)) => (Some(*inner), None),
         _ => (None, None),
     }
 }
 
-/// The extension that decodes a field of a Shoot, as implied by the provider or network type.
+/// The extension that decodes a field of a Shoot, as implied by the `type` that belongs to it.
 pub(super) fn find_shoot_config(
     item: &DecodedObject<'_>,
-    owner: &Type,
-    field: &str,
+    located: SchemaField,
 ) -> Option<(&'static Extension, ConfigSection)> {
     let type_of = |section| {
         *item
@@ -129,7 +138,7 @@ pub(super) fn find_shoot_config(
             .field("type")
             .string()
     };
-    let section = match (owner.name, field) {
+    let section = match (located.owner.name, located.field.name) {
         ("v1beta1.Provider", "infrastructureConfig") => ConfigSection::Infrastructure,
         ("v1beta1.Provider", "controlPlaneConfig") => ConfigSection::ControlPlane,
         ("v1beta1.Worker", "providerConfig") => ConfigSection::Worker,
@@ -138,6 +147,14 @@ pub(super) fn find_shoot_config(
                 Extension::find_network(type_of("networking"))?,
                 ConfigSection::Network,
             ));
+        }
+        ("v1beta1.Extension", "providerConfig") => {
+            let tree = &item.document.tree;
+            return Extension::find_addon(
+                *Cursor::new(tree, item.text, located.map)
+                    .field("type")
+                    .string(),
+            );
         }
         _ => return None,
     };

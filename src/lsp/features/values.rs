@@ -16,6 +16,16 @@ use crate::base::yaml::NodeId;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::validation::Extension;
 
+/// The fields in which an add-on's configuration names an entry of `spec.resources`.
+const RESOURCE_REFERENCES: [&str; 6] = [
+    "caBundleSecretReferenceName",
+    "credentials",
+    "keySecretName",
+    "privateKeySecretName",
+    "secretName",
+    "secretReferenceName",
+];
+
 /// A candidate and its optional detail text.
 pub(super) type CompletionCandidate = (String, Option<String>);
 
@@ -56,9 +66,20 @@ pub(super) fn list_value_candidates<'v>(
         let plugins = Extension::all().filter(|extension| extension.is_network());
         return to_candidates(plugins.map(|extension| extension.name));
     }
+    if path == ["spec", "extensions", "type"] {
+        return to_candidates(Extension::addons().map(|addon| addon.name));
+    }
+    if path.starts_with(&["spec", "extensions", "providerConfig"])
+        && RESOURCE_REFERENCES.contains(&key)
+    {
+        let resources = item.cursor().field("spec").field("resources");
+        let names = resources.list(|resource| *resource.field("name").string());
+        return to_candidates(names.value.into_iter());
+    }
     if matches!(key, "apiVersion" | "kind")
         && let Some(schema) = context.enclosing.last().and_then(|level| level.field)
-        && let Some((extension, section)) = find_shoot_config(item, schema.owner, schema.field.name)
+        && let Some((extension, section)) = find_shoot_config(item, schema)
+        && !extension.reads_plain_json(section)
     {
         return to_candidates(
             extension

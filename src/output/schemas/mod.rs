@@ -60,15 +60,19 @@ pub fn find(name: &str) -> Option<Json> {
         let config = config_kinds().find(|config| config.schema_name() == name)?;
         let description = match config.kind {
             CONFIG_KIND => "The `spec.providerConfig` of a profile.",
+            _ if Extension::find_addon(config.extension).is_some() => {
+                "The `providerConfig` of an entry of a Shoot's `spec.extensions`."
+            }
             _ => "A provider-specific configuration in a Shoot.",
         };
+        let mut body = vec![schema.config(config)];
+        if !config.api_version.is_empty() {
+            body.push(header_schema(config.api_version, config.kind));
+        }
         (
             format!("{} of {}", config.kind, config.title),
             description.to_owned(),
-            json!([
-                schema.config(config),
-                header_schema(config.api_version, config.kind)
-            ]),
+            Json::Array(body),
         )
     };
     Some(json!({
@@ -95,19 +99,33 @@ struct ConfigKind {
     title: &'static str,
     api_version: &'static str,
     kind: &'static str,
-    api_type: &'static Type,
+    source: TypeSource,
     is_lenient: bool,
 }
 
+/// Listing the configurations must not load the types of those in Shoots.
+#[derive(Clone, Copy)]
+enum TypeSource {
+    Profile(&'static Type),
+    Shoot(&'static Extension, ConfigSection),
+}
+
 impl ConfigKind {
-    fn in_shoot(extension: &Extension, section: ConfigSection, api_type: &'static Type) -> Self {
+    fn in_shoot(extension: &'static Extension, section: ConfigSection) -> Self {
         Self {
             extension: extension.name,
             title: provider::find(extension.name).map_or(extension.name, |provider| provider.title),
             api_version: extension.api_version,
             kind: section.kind(),
-            api_type,
-            is_lenient: false,
+            source: TypeSource::Shoot(extension, section),
+            is_lenient: extension.reads_plain_json(section),
+        }
+    }
+
+    fn api_type(self) -> Option<&'static Type> {
+        match self.source {
+            TypeSource::Profile(api_type) => Some(api_type),
+            TypeSource::Shoot(extension, section) => extension.schema(section),
         }
     }
 
@@ -127,13 +145,14 @@ fn config_kinds() -> impl Iterator<Item = ConfigKind> {
             title: provider.title,
             api_version: provider.api_version,
             kind: CONFIG_KIND,
-            api_type: provider.config?,
+            source: TypeSource::Profile(provider.config?),
             is_lenient: provider.checks.decoding == Decoding::Lenient,
         })
     });
-    in_profiles.chain(Extension::all().flat_map(|extension| {
-        let configs = extension.configs();
-        configs.map(move |(section, api_type)| ConfigKind::in_shoot(extension, section, api_type))
+    let extensions = Extension::all().chain(Extension::addons());
+    in_profiles.chain(extensions.flat_map(|extension| {
+        let sections = extension.sections();
+        sections.map(move |section| ConfigKind::in_shoot(extension, section))
     }))
 }
 
@@ -147,7 +166,7 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
     let (api_version, kind) = (text("apiVersion")?, text("kind")?);
     config_kinds()
         .find(|config| config.api_version == api_version && config.kind == kind)
-        .map(|config| config.api_type)
+        .and_then(ConfigKind::api_type)
 }
 
 /// Returns the description of a field.
@@ -217,15 +236,8 @@ impl SchemaBuilder {
         let mut schemas = Vec::new();
         for extension in Extension::all() {
             let mut sections = json!({});
-            for (section, api_type) in extension.configs() {
-                let object = self.config(ConfigKind::in_shoot(extension, section, api_type));
-                // Where a mistake is only a warning, the schema completes fields but accepts anything.
-                let alternative = if extension.rejects_unknown_fields(section) {
-                    json!({"type": "null"})
-                } else {
-                    json!({})
-                };
-                let schema = json!({"anyOf": [object, alternative]});
+            for section in extension.sections() {
+                let schema = self.shoot_config(extension, section);
                 match section {
                     ConfigSection::Worker => {
                         sections["workers"] =
@@ -244,11 +256,39 @@ impl SchemaBuilder {
             schemas
                 .push(json!({"if": condition, "then": in_owner(json!({"properties": sections}))}));
         }
+        let mut addons = Vec::new();
+        for addon in Extension::addons() {
+            let is_enabled = json!({
+                "properties": {"type": {"const": addon.name}, "disabled": {"enum": [false, null]}},
+                "required": ["type"],
+            });
+            for section in addon.sections() {
+                let config =
+                    json!({"properties": {section.field(): self.shoot_config(addon, section)}});
+                addons.push(json!({"if": is_enabled, "then": config}));
+            }
+        }
+        let extensions = json!({"extensions": {"items": {"allOf": addons}}});
+        schemas.push(json!({"properties": {"spec": {"properties": extensions}}}));
         schemas
     }
 
+    fn shoot_config(&mut self, extension: &'static Extension, section: ConfigSection) -> Json {
+        let object = self.config(ConfigKind::in_shoot(extension, section));
+        // Where a mistake is only a warning, the schema completes fields but accepts anything.
+        let alternative = if extension.rejects_unknown_fields(section) {
+            json!({"type": "null"})
+        } else {
+            json!({})
+        };
+        json!({"anyOf": [object, alternative]})
+    }
+
     fn config(&mut self, config: ConfigKind) -> Json {
-        self.object(TypeNamespace::Extension(config), config.api_type)
+        match config.api_type() {
+            Some(api_type) => self.object(TypeNamespace::Extension(config), api_type),
+            None => json!({}),
+        }
     }
 
     /// Returns one conditional subschema per provider. They are separate from the `spec` type,
@@ -457,7 +497,7 @@ mod tests {
                 .iter()
                 .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
         );
-        config_kinds().for_each(|config| below(config.api_type, &mut types));
+        config_kinds().for_each(|config| below(config.api_type().expect("a type"), &mut types));
         for (type_name, field) in descriptions::described_fields() {
             let found = types.iter().any(|known| {
                 (known.name == type_name || type_name == "*") && known.field(field).is_some()
@@ -472,7 +512,7 @@ mod tests {
         let mut definitions = std::collections::BTreeMap::new();
         for config in config_kinds() {
             let mut types = Vec::new();
-            below(config.api_type, &mut types);
+            below(config.api_type().expect("a type"), &mut types);
             for api_type in types {
                 let name = TypeNamespace::Extension(config).name(api_type);
                 let fields = format!("{api_type:?}");

@@ -79,14 +79,38 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
             _ => format!("{name}.provider"),
         };
         let api_version = format!("{group}.extensions.gardener.cloud/v1alpha1");
-        let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
-        let documents = cpcap::base::yaml::read(&header);
-        schemas::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
+        find_config_type(&api_version, kind)
     };
+    let addons = spec.field("extensions").list(|entry| {
+        let (api_version, kind) = match *entry.field("type").string() {
+            _ if entry.field("disabled").boolean().value == Some(true) => return None,
+            "registry-cache" => (
+                "registry.extensions.gardener.cloud/v1alpha3",
+                "RegistryConfig",
+            ),
+            "registry-mirror" => ("mirror.extensions.gardener.cloud/v1alpha1", "MirrorConfig"),
+            "shoot-networking-filter" => (
+                "shoot-networking-filter.extensions.config.gardener.cloud/v1alpha1",
+                "Configuration",
+            ),
+            _ => return None,
+        };
+        Some((
+            entry.field("providerConfig"),
+            find_config_type(api_version, kind)?,
+        ))
+    });
     configs
         .into_iter()
         .filter_map(|(config, kind)| Some((config, find_type(kind)?)))
+        .chain(addons.value.into_iter().flatten())
         .collect()
+}
+
+fn find_config_type(api_version: &str, kind: &str) -> Option<&'static Type> {
+    let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
+    let documents = cpcap::base::yaml::read(&header);
+    schemas::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
 }
 
 fn decoded(item: &DecodedObject<'_>, sources: &Sources) -> Decoded {
@@ -214,7 +238,9 @@ fn recorded_objects() {
 #[test]
 fn schemas_agree_with_the_decoder_on_extension_configs() {
     let schemas = Schemas::new();
-    let cases = recorded::cases("extension-configs");
+    let cases = ["extension-configs", "addon-configs"]
+        .map(recorded::cases)
+        .concat();
     let rejected = cases.iter().step_by(3).map(|case| {
         let text = case["input"]["object"].as_str().unwrap();
         compare(&schemas, &case["id"].to_string(), text).1

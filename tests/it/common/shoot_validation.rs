@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::{BTreeSet, HashMap};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::Dir;
 
@@ -98,6 +98,11 @@ fn explains(finding: &Value, reason: &str) -> bool {
     let is_header = field.ends_with("Config.apiVersion") || field.ends_with("Config.kind");
     let is_unknown = message.contains("not a known field") || message.contains("the unknown field");
     match reason {
+        "kind" | "unknown-field" | "value" | "missing" if message.contains("the previous one") => {
+            is_undecodable
+        }
+        "missing" => finding["rule"] == "shoot/missing-value" && field.ends_with(".providerConfig"),
+        "rule" => field.to_lowercase().contains(".providerconfig.rule"),
         "kind" => is_undecodable && is_header,
         "unknown-field" => is_undecodable && is_unknown,
         "value" => {
@@ -127,7 +132,42 @@ fn compare(expected: &BTreeSet<String>, found: &BTreeSet<String>) -> Result<(), 
 }
 
 pub fn agrees(case: &Value) -> Result<(), String> {
-    let (expect, findings) = (&case["expect"], lint(case)?);
+    compare_response(case, &lint(case)?)
+}
+
+/// Also compares the warnings about an accepted Shoot with the answer of the add-on's controller.
+pub fn agrees_on_addon(case: &Value) -> Result<(), String> {
+    let findings = lint(case)?;
+    compare_response(case, &findings)?;
+    if case["expect"]["errors"] != json!([]) {
+        return Ok(());
+    }
+    // The ACL's controller accepts `allow`, but then omits the ranges that Gardener needs.
+    let mut warnings = findings.iter().filter(|finding| {
+        finding["severity"] == "warning"
+            && text(finding, "field").starts_with("spec.extensions")
+            && !text(finding, "message").contains("only for `ALLOW`")
+    });
+    let reconcile = &case["reconcile"];
+    if let Some(reason) = reconcile["refused"].as_str() {
+        return warnings
+            .any(|finding| explains(finding, reason))
+            .then_some(())
+            .ok_or(format!("expected a warning: {reason}"));
+    }
+    let errors = reconcile["errors"].as_array().into_iter().flatten();
+    let relative_field = |error: &Value| {
+        let mut parts = text(error, "field").rsplit(".providerConfig.");
+        parts.next().unwrap_or_default().to_owned()
+    };
+    compare(
+        &errors.map(relative_field).collect(),
+        &warnings.map(relative_field).collect(),
+    )
+}
+
+fn compare_response(case: &Value, findings: &[Value]) -> Result<(), String> {
+    let expect = &case["expect"];
     let mut rejections = findings.iter().filter(|finding| {
         finding["severity"] == "error"
             && finding["afterwards"] != true
@@ -140,7 +180,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         let reason = reason.as_str().unwrap();
         let is_rejected = rejections.any(|finding| {
             finding["origin"] == "provider"
-                && finding.get("type").is_none()
+                // The cache's own webhook may report what the mirror's misses.
+                && (finding.get("type").is_none() || reason == "missing")
                 && explains(finding, reason)
         });
         return is_rejected

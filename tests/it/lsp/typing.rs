@@ -206,6 +206,36 @@ fn pool_and_network_configs_are_completed_without_a_header() {
 }
 
 #[test]
+fn addon_configs_are_completed_by_their_type() {
+    let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: web}\n\
+                 spec:\n  resources: [{name: login}]\n  extensions:\n  - type: other\n  - type: ";
+    for (addon, typed, expected) in [
+        ("acl", "|", &["rule"][..]),
+        ("acl", "rule:\n        action: |", &["ALLOW", "DENY"]),
+        ("registry-cache", "|", &["apiVersion", "caches", "kind"]),
+        ("registry-cache", "kind: |", &["RegistryConfig"]),
+        (
+            "registry-cache",
+            "caches:\n      - secretReferenceName: |",
+            &["login"],
+        ),
+        (
+            "registry-mirror",
+            "apiVersion: |",
+            &["mirror.extensions.gardener.cloud/v1alpha1"],
+        ),
+    ] {
+        let text = format!("{shoot}{addon}\n    providerConfig:\n      {typed}\n");
+        let (_, items) = completed("web.yaml", &text);
+        let mut found = labels(&items);
+        found.sort_unstable();
+        assert_eq!(found, expected, "{addon}: {typed}");
+    }
+    let (_, items) = completed("web.yaml", &format!("{shoot}|\n"));
+    assert!(labels(&items).contains(&"shoot-dns-service"));
+}
+
+#[test]
 fn provider_sections_are_completed_without_a_header() {
     let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: web}\n\
                  spec:\n  provider:\n    type: gcp\n    infrastructureConfig:\n      ";

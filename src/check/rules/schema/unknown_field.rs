@@ -142,7 +142,10 @@ fn is_decoded(view: &ObjectView<'_>, field: &UnknownField) -> bool {
         .settings
         .provider_rules
         .of(*provider.field("type").string());
-    selected.is_some_and(|name| name == extension || Extension::find_network(extension).is_some())
+    selected.is_some_and(|name| match Extension::find_addon(extension) {
+        Some((addon, section)) => !addon.reads_plain_json(section),
+        None => name == extension || Extension::find_network(extension).is_some(),
+    })
 }
 
 fn report(

@@ -35,6 +35,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     let extensions = spec.field("extensions").list(|extension| extension);
     for (index, extension) in extensions.iter().enumerate() {
+        if Extension::find_addon(*extension.field("type").string()).is_some() {
+            continue;
+        }
         let path = FieldPath::from("spec.extensions").index(index);
         report_unchecked(
             *extension,

@@ -150,10 +150,15 @@ impl<'a> ViolationCollector<'a> {
 
     /// Runs checks that were never recorded, so that the types of their errors are unknown.
     pub(crate) fn report_untyped(&self, check: impl FnOnce()) {
+        self.report_amended(check, |violation| violation.error_type = None);
+    }
+
+    /// Runs `check`, and applies `amend` to each violation that it reports.
+    pub(crate) fn report_amended(&self, check: impl FnOnce(), amend: impl Fn(&mut Violation)) {
         let start = self.count();
         self.isolate(check);
         for violation in &mut self.violations.borrow_mut()[start..] {
-            violation.error_type = None;
+            amend(violation);
         }
     }
 

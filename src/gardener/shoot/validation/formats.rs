@@ -57,6 +57,10 @@ pub(super) const LABEL_VALUE: StringFormat = StringFormat(
     "a label value (up to 63 letters, digits and inner `-`, `_` or `.`)",
     |text| name::label_value_faults(text).is_empty(),
 );
+pub(super) const CIDR: StringFormat = StringFormat(
+    "a CIDR such as `192.0.2.0/24`, or `192.0.2.1/32` for one address",
+    |text| Cidr::parse(text).is_some(),
+);
 pub(super) const CANONICAL_CIDR: StringFormat =
     StringFormat("a CIDR in canonical form, such as `192.0.2.0/24`", |text| {
         Cidr::parse(text).is_some_and(|cidr| cidr.to_string() == text)

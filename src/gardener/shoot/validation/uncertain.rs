@@ -145,7 +145,10 @@ fn may_void(field: &UnknownField, violation: &Violation, shoot: Cursor<'_>) -> b
         let range = shoot.tree().span(node).range();
         Some(range.contains(&related.span.range().start))
     };
-    is_in_webhook(violation)
+    // An add-on's controller makes checks that its webhook does not.
+    let is_in_controller = violation.phase == ValidationPhase::Warning
+        && config.after(["spec", "extensions"]).is_some();
+    (is_in_webhook(violation) || is_in_controller)
         && match violation.kind {
             ViolationKind::UndecodableConfig => false,
             // A whole configuration is compared as JSON, whatever its fields mean.
@@ -174,9 +177,12 @@ fn find_existing_violations(
         ..context.environment
     };
     let collector = request.build_collector();
-    let context = collector
+    let mut context = collector
         .isolate(|| ValidationContext::new(request, context.profile, environment, &collector));
     extensions::run_webhooks(&context);
+    // Some add-ons do not check a stored configuration again.
+    context.request.is_stored = false;
+    extensions::run_addons(&context);
     Some(collector.take().iter().map(identify).collect())
 }
 

@@ -1,6 +1,7 @@
 //! Field descriptions and enumerated values for editors, keyed by type and field. The type `*` is
 //! the fallback.
 
+mod addon_config;
 mod core;
 mod extension_config;
 mod provider;
@@ -16,10 +17,14 @@ fn described_types() -> impl Iterator<Item = &'static TypeDescriptions> {
         .chain(provider::FIELDS)
         .chain(shoot_config::FIELDS)
         .chain(extension_config::FIELDS)
+        .chain(addon_config::FIELDS)
 }
 
 fn enumerated_fields() -> impl Iterator<Item = &'static FieldValues> {
-    VALUES.iter().chain(extension_config::VALUES)
+    VALUES
+        .iter()
+        .chain(extension_config::VALUES)
+        .chain(addon_config::VALUES)
 }
 
 pub(crate) fn describe_kind(kind: &str) -> &'static str {

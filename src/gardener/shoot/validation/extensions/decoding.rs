@@ -13,6 +13,10 @@ use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
 use crate::gardener::shoot::validation::violation::{Remedy, ValidationPhase};
 
+/// Completes the message for a mistake that only an extension's controller notices.
+pub(super) const RECONCILIATION_FAILS: &str =
+    "; the API server accepts this, but the Shoot's next reconciliation fails";
+
 /// A place in a Shoot that holds a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ConfigSection {
@@ -20,6 +24,8 @@ pub(crate) enum ConfigSection {
     ControlPlane,
     Worker,
     Network,
+    /// An entry of `spec.extensions`, with the kind of its configuration.
+    Addon(&'static str),
 }
 
 impl ConfigSection {
@@ -29,15 +35,16 @@ impl ConfigSection {
             Self::ControlPlane => "ControlPlaneConfig",
             Self::Worker => "WorkerConfig",
             Self::Network => "NetworkConfig",
+            Self::Addon(kind) => kind,
         }
     }
 
-    /// The key in `spec.provider`, a worker pool or `spec.networking`.
+    /// The key in `spec.provider`, a worker pool, `spec.networking` or an entry of `spec.extensions`.
     pub(crate) fn field(self) -> &'static str {
         match self {
             Self::Infrastructure => "infrastructureConfig",
             Self::ControlPlane => "controlPlaneConfig",
-            Self::Worker | Self::Network => "providerConfig",
+            Self::Worker | Self::Network | Self::Addon(_) => "providerConfig",
         }
     }
 }
@@ -48,6 +55,8 @@ pub(super) enum Reaction {
     Accept,
     /// Admission may succeed, but the extension ignores the value or fails later.
     Warn,
+    /// Admission succeeds, but the extension fails to reconcile the Shoot.
+    FailLater,
     /// The mutating webhook denies the request, before any validation.
     MutatorDenies,
     /// The validating webhook denies the request without a field error.
@@ -58,7 +67,7 @@ pub(super) enum Reaction {
 
 impl Reaction {
     pub(crate) fn is_rejection(self) -> bool {
-        !matches!(self, Self::Accept | Self::Warn)
+        !matches!(self, Self::Accept | Self::Warn | Self::FailLater)
     }
 
     /// Records the violation that `report` creates. Returns whether it rejects the request.
@@ -68,9 +77,15 @@ impl Reaction {
         report: impl FnOnce() -> ViolationHandle<'a>,
     ) -> bool {
         let collector = config.collector;
+        let warn = |report, consequence: &str| {
+            let violation: ViolationHandle<'a> =
+                collector.report_in(ValidationPhase::Warning, report);
+            violation.update(|violation| violation.message += consequence)
+        };
         let violation = match self {
             Self::Accept => return false,
-            Self::Warn => collector.report_in(ValidationPhase::Warning, report),
+            Self::Warn => warn(report, "; the API server may still accept the Shoot"),
+            Self::FailLater => warn(report, RECONCILIATION_FAILS),
             Self::MutatorDenies => collector.report_in(ValidationPhase::ProviderMutation, report),
             Self::Deny => collector.isolate(report),
             Self::Fail(error_type) => collector
@@ -78,11 +93,6 @@ impl Reaction {
                 .error_type(error_type)
                 .reported_as(config),
         };
-        if self == Self::Warn {
-            violation.update(|violation| {
-                violation.message += "; the API server may still accept the Shoot";
-            });
-        }
         violation.is_reported() && self.is_rejection()
     }
 }
@@ -98,6 +108,8 @@ pub(super) struct ConfigDecoder {
     pub wrong_type: Reaction,
     /// Whether `kind` is optional, and `apiVersion` too if there is nothing to decode.
     pub infers_kind: bool,
+    /// Whether there is no header, and the case of keys is ignored.
+    pub is_plain_json: bool,
 }
 
 impl ConfigDecoder {
@@ -111,7 +123,13 @@ impl ConfigDecoder {
             unknown_field: reaction,
             wrong_type: reaction,
             infers_kind: false,
+            is_plain_json: false,
         }
+    }
+
+    pub(crate) const fn inferring_kind(mut self) -> Self {
+        self.infers_kind = true;
+        self
     }
 
     pub(crate) const fn if_unset(mut self, reaction: Reaction) -> Self {
@@ -142,6 +160,7 @@ pub(super) struct ProviderConfigs<'a> {
     pub old_control_plane: Option<ShootField<'a>>,
 }
 
+const HEADER: [&str; 2] = ["apiVersion", "kind"];
 const PROVIDER_SECTIONS: [ConfigSection; 2] =
     [ConfigSection::Infrastructure, ConfigSection::ControlPlane];
 
@@ -209,34 +228,61 @@ impl Extension {
                 .collector
                 .isolate(|| (provider.replaced_network_field)(config))
         });
-        self.decode_except(ConfigSection::Network, config, replaced)
+        self.decoder(ConfigSection::Network)
+            .is_none_or(|decoder| self.decode_with(decoder, config, replaced))
             .then_some(config)
     }
 
     /// Reports the mistakes in a configuration, and returns whether the extension accepts it.
     pub(super) fn decode(&self, section: ConfigSection, config: ShootField<'_>) -> bool {
-        self.decode_except(section, config, None)
+        self.decoder(section)
+            .is_none_or(|decoder| self.decode_with(decoder, config, None))
     }
 
-    /// Mistakes in the field `replaced` are only warnings, because a mutator may overwrite it.
-    fn decode_except(
+    /// Whether a strict decoder that infers the kind accepts a configuration. Reports nothing.
+    pub(super) fn is_decodable(
         &self,
         section: ConfigSection,
         config: ShootField<'_>,
+        allows_unknown_fields: bool,
+    ) -> bool {
+        let is_valid = |name| {
+            let header = config.get(name);
+            header.is_unknown()
+                || header.text() == self.header_value(section, name)
+                || header.is_empty() && can_infer(config, name)
+        };
+        HEADER.into_iter().all(is_valid)
+            && self
+                .find_problems(section, config)
+                .iter()
+                .all(|problem| allows_unknown_fields && is_unknown_field(problem))
+    }
+
+    /// Mistakes in the field `replaced` are only warnings, because a mutator may overwrite it.
+    pub(super) fn decode_with(
+        &self,
+        decoder: &ConfigDecoder,
+        config: ShootField<'_>,
         replaced: Option<&str>,
     ) -> bool {
-        let Some(decoder) = self.decoder(section).filter(|_| !config.is_unknown()) else {
+        if config.is_unknown() {
             return true;
-        };
+        }
+        let section = decoder.section;
         if !config.is_set() {
             return !decoder.unset.apply(config, || {
-                let predicate = format!("is required for the provider `{}`", self.name);
+                let role = match section {
+                    ConfigSection::Addon(_) => "extension",
+                    _ => "provider",
+                };
+                let predicate = format!("is required for the {role} `{}`", self.name);
                 config.flag(Missing, predicate)
             });
         }
         let problems = self.find_problems(section, config);
         let (mut is_rejected, mut is_other_type) = (false, false);
-        for name in ["apiVersion", "kind"] {
+        for name in HEADER.into_iter().filter(|_| !decoder.is_plain_json) {
             // A header field that is not a string is one of the problems.
             let is_about_header = |problem: &ShapeProblem| {
                 problem.field.is_root() || problem.field.after([name]).is_some()
@@ -247,11 +293,7 @@ impl Extension {
             }
             let reaction = match header.text() {
                 text if text == self.header_value(section, name) => continue,
-                "" if decoder.infers_kind
-                    && (name == "kind" || !config.read().has_others(&["apiVersion", "kind"])) =>
-                {
-                    continue;
-                }
+                "" if decoder.infers_kind && can_infer(config, name) => continue,
                 "" => decoder.missing_header,
                 _ => decoder.wrong_header,
             };
@@ -291,6 +333,11 @@ impl Extension {
     ) -> Vec<ShapeProblem> {
         let cursor = config.read();
         match cursor.node().zip(self.schema(section)) {
+            Some((node, schema)) if self.reads_plain_json(section) => {
+                let mut problems = shape::check_ignoring_case(cursor.tree(), node, schema);
+                problems.retain(|problem| !HEADER.contains(&problem.field.last_name()));
+                problems
+            }
             Some((node, schema)) => shape::check(cursor.tree(), node, schema),
             None => Vec::new(),
         }
@@ -337,9 +384,13 @@ impl Extension {
 /// The names of the header fields that a configuration omits.
 pub(super) fn find_missing_header(config: ShootField<'_>) -> impl Iterator<Item = &'static str> {
     let can_have_header = matches!(config.read().value(), NodeValue::Mapping | NodeValue::Null);
-    ["apiVersion", "kind"]
+    HEADER
         .into_iter()
         .filter(move |name| can_have_header && config.get(name).is_empty())
+}
+
+fn can_infer(config: ShootField<'_>, header_field: &str) -> bool {
+    header_field == "kind" || !config.read().has_others(&HEADER)
 }
 
 fn is_unknown_field(problem: &ShapeProblem) -> bool {

@@ -1,6 +1,7 @@
-//! The Shoot webhooks of provider and network extensions. Each extension is one [`Extension`]: how
-//! it decodes its configurations, and a hook that runs its checks in the webhook's order.
+//! The Shoot webhooks of provider and network extensions, and of add-ons. Each is one [`Extension`]:
+//! how it decodes its configurations, and a hook that runs its checks in the webhook's order.
 
+mod addons;
 mod alicloud;
 mod aws;
 mod azure;
@@ -24,6 +25,7 @@ use crate::base::model::schema::Type;
 use crate::gardener::field_standing::DecodedSection;
 use decoding::{ConfigDecoder, MovedField};
 
+pub(super) use addons::run_addons;
 pub(crate) use decoding::ConfigSection;
 
 static EXTENSIONS: &[&Extension] = &[
@@ -42,7 +44,7 @@ static EXTENSIONS: &[&Extension] = &[
 
 /// What an extension's webhooks do with a Shoot.
 pub(crate) struct Extension {
-    /// The value of `spec.provider.type` or `spec.networking.type`.
+    /// The value of `spec.provider.type`, `spec.networking.type` or `spec.extensions[].type`.
     pub name: &'static str,
     pub api_version: &'static str,
     decoders: &'static [ConfigDecoder],
@@ -50,6 +52,8 @@ pub(crate) struct Extension {
     /// Runs the checks. Returns whether the webhook stops before it looks up machine images.
     validate: fn(&ValidationContext<'_, '_>, &'static Extension) -> bool,
     validates_workerless: bool,
+    /// Whether an add-on's webhook also checks the update that disables it.
+    validates_disabling: bool,
     /// Whether the mutator fills in `spec.networking.type`.
     pub(super) defaults_network_type: bool,
     /// The field of a NetworkConfig that the mutator may replace before it is decoded.
@@ -64,10 +68,12 @@ impl Extension {
         moved_fields: &[],
         validate: |_, _| false,
         validates_workerless: false,
+        validates_disabling: false,
         defaults_network_type: false,
         replaced_network_field: |_| None,
     };
 
+    /// The provider and network extensions.
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
         EXTENSIONS.iter().copied()
     }
@@ -90,13 +96,12 @@ impl Extension {
     }
 
     /// The configurations that the extension decodes.
-    pub(crate) fn configs(&self) -> impl Iterator<Item = (ConfigSection, &'static Type)> {
-        let sections = self.decoders.iter().map(|decoder| decoder.section);
-        sections.filter_map(|section| Some((section, self.schema(section)?)))
+    pub(crate) fn sections(&self) -> impl Iterator<Item = ConfigSection> {
+        self.decoders.iter().map(|decoder| decoder.section)
     }
 
     pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
-        schemas::find_schema(self.name, section.kind())
+        schemas::find_schema(self.name, section)
     }
 
     /// Describes the configuration at `path`.
@@ -116,6 +121,12 @@ impl Extension {
     pub(crate) fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
         self.decoder(section)
             .is_some_and(|decoder| decoder.unknown_field.is_rejection())
+    }
+
+    /// Whether a configuration has no header, and may have any field, in any case.
+    pub(crate) fn reads_plain_json(&self, section: ConfigSection) -> bool {
+        self.decoder(section)
+            .is_some_and(|decoder| decoder.is_plain_json)
     }
 
     fn decoder(&self, section: ConfigSection) -> Option<&'static ConfigDecoder> {
@@ -146,6 +157,7 @@ pub(super) fn run_webhooks(context: &ValidationContext<'_, '_>) -> bool {
     {
         network.run(context);
     }
+    run_addons(context);
     stopped_early
 }
 

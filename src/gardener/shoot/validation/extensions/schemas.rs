@@ -1,42 +1,56 @@
-//! The fields of the extensions' configurations, read from `schemas.json`.
+//! The fields of the extensions' configurations, read from `schemas.json` and `addons/schemas.json`.
 //!
-//! The file maps each extension to its Go types, in the notation of `testdata/schema.json`.
+//! A file maps each extension to its Go types, in the notation of `testdata/schema.json`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use serde_json::Value as Json;
 
+use super::Extension;
+use super::addons::ADDONS;
+use super::decoding::ConfigSection;
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 use crate::gardener::provider::{self, part::OTHER_KIND};
 
 /// The types of one extension, by name.
 type TypeTable = BTreeMap<&'static str, &'static Type>;
 
-static DEFINITIONS: LazyLock<Json> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("schemas.json")).expect("schemas.json is valid JSON")
-});
+/// The extension, kind and type of each configuration.
+type ConfigTypes = Vec<(&'static str, &'static str, &'static Type)>;
 
-/// The extension, kind and type of every configuration.
-static CONFIGS: LazyLock<Vec<(&str, &str, &Type)>> = LazyLock::new(|| {
+static CONFIGS: LazyLock<ConfigTypes> =
+    LazyLock::new(|| build_configs(include_str!("schemas.json"), super::EXTENSIONS, "v1alpha1"));
+
+/// These are separate, so that only a Shoot that configures an add-on pays for parsing them.
+static ADDON_CONFIGS: LazyLock<ConfigTypes> =
+    LazyLock::new(|| build_configs(include_str!("addons/schemas.json"), ADDONS, "addon"));
+
+/// `package` is the prefix of the type names in `text`.
+fn build_configs(text: &str, extensions: &[&Extension], package: &str) -> ConfigTypes {
+    let definitions: Json = serde_json::from_str(text).expect("schemas.json is valid JSON");
+    let definitions: &'static Json = Box::leak(Box::new(definitions));
     let mut configs = Vec::new();
-    for extension in super::EXTENSIONS {
+    for extension in extensions {
         let mut table = TypeTable::new();
-        for decoder in extension.decoders {
-            let kind = decoder.section.kind();
-            let name = format!("v1alpha1.{kind}");
-            let schema = build_type(&DEFINITIONS[extension.name], &name, &mut table)
+        for kind in extension.sections().map(ConfigSection::kind) {
+            let name = format!("{package}.{kind}");
+            let schema = build_type(&definitions[extension.name], &name, &mut table)
                 .or_else(|| find_provider_type(extension.name, kind));
             configs.extend(schema.map(|schema| (extension.name, kind, schema)));
         }
     }
     configs
-});
+}
 
-pub(super) fn find_schema(extension: &str, kind: &str) -> Option<&'static Type> {
-    CONFIGS
+pub(super) fn find_schema(extension: &str, section: ConfigSection) -> Option<&'static Type> {
+    let configs = match section {
+        ConfigSection::Addon(_) => &ADDON_CONFIGS,
+        _ => &CONFIGS,
+    };
+    configs
         .iter()
-        .find(|config| (config.0, config.1) == (extension, kind))
+        .find(|config| (config.0, config.1) == (extension, section.kind()))
         .map(|config| config.2)
 }
 
