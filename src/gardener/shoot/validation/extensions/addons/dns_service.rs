@@ -119,7 +119,7 @@ fn validate_synced_providers(context: &ValidationContext<'_, '_>) {
     let check = || {
         check_providers(context.new.spec.get("dns.providers"), |provider| {
             if credentials_name(provider).is_empty() {
-                report_at_both_fields(provider, "needs a `credentialsRef`");
+                report_at_both_fields(provider, "has no credentials");
             } else if provider.get("credentialsRef.kind").text() == WORKLOAD_IDENTITY {
                 validate_workload_identity(context, provider);
             }

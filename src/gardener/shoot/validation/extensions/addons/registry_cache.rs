@@ -86,7 +86,8 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
         return true;
     };
     let caches = config.get("caches");
-    if let Some(old_entry) = find_old_entry(context, extension.name) {
+    let old_entry = find_old_entry(context, extension.name);
+    if let Some(old_entry) = old_entry.filter(|entry| may_be_stored(context, *entry)) {
         let old_caches = old_entry.get("providerConfig.caches");
         if collector
             .isolate(|| rejects_old_entry(config, old_entry) || is_unchanged(caches, old_caches))
@@ -103,6 +104,16 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
         resources.require_secret_if_set(cache.get("secretReferenceName"));
     }
     false
+}
+
+/// An earlier manifest that this webhook cannot decode was never stored, so it may be corrected.
+fn may_be_stored(context: &ValidationContext<'_, '_>, entry: ShootField<'_>) -> bool {
+    let config = entry.get("providerConfig");
+    context.collector.isolate(|| {
+        context.status.is_some()
+            || !is_enabled(entry)
+            || config.is_set() && EXTENSION.is_decodable(SECTION, config, true)
+    })
 }
 
 /// The webhook decodes the old configuration too, even that of a disabled entry.
