@@ -2,11 +2,9 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity};
+use crate::check::rules::shoot::hazards::hazard_rule;
 use crate::check::rules::shoot::violations::report_violation_as;
-use crate::check::rules::shoot::{
-    failing_nodes, failing_reconciliation, skipped_rotation, unusable_network_range,
-};
-use crate::gardener::shoot::validation::{Hazard, HazardKind};
+use crate::gardener::shoot::validation::Hazard;
 
 /// `findings` ends with the Shoot's other findings. A value that has an error gets no warning.
 pub(super) fn add_hazards(
@@ -24,12 +22,6 @@ pub(super) fn add_hazards(
         if own.any(is_rejection) {
             continue;
         }
-        let rule = match kind {
-            HazardKind::FailingNodes => &failing_nodes::RULE,
-            HazardKind::FailingReconciliation => &failing_reconciliation::RULE,
-            HazardKind::UnusableRange => &unusable_network_range::RULE,
-            HazardKind::SkippedRotation => &skipped_rotation::RULE,
-        };
-        report_violation_as(rule, warning, item, None, false, findings);
+        report_violation_as(hazard_rule(*kind), warning, item, None, false, findings);
     }
 }

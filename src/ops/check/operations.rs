@@ -4,14 +4,16 @@
 use std::collections::HashSet;
 
 use super::{CheckRequest, LintComparison};
-use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::{InputFile, parse_files};
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::neighbors::object::SHOOT;
 use crate::base::config::{Operation, Settings};
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
 use crate::check::lint::lint_with_context;
-use crate::check::rules::shoot::{conflicting_settings, name_too_long};
+use crate::check::rules::shoot::{conflicting_settings, name_too_long, unusable_network_range};
 use crate::ops::diff::{ChangeState, Diff};
 
 /// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
@@ -144,7 +146,23 @@ fn find_creation_warnings(request: CheckRequest<'_>, added: &HashSet<ObjectName>
             && added.contains(&object_name(finding))
             && !known.contains(&locate_finding(finding))
     });
+    drop_ranges_of_running_shoots(request, &mut on_create);
     on_create
+}
+
+/// An added manifest may describe a stored Shoot, which keeps working in a reserved range.
+fn drop_ranges_of_running_shoots(request: CheckRequest<'_>, warnings: &mut Vec<Finding>) {
+    let is_range = |warning: &Finding| warning.rule == unusable_network_range::RULE.name;
+    if !warnings.iter().any(is_range) {
+        return;
+    }
+    let files = parse_files(request.sources, &[request.new, request.context].concat());
+    let files: Vec<_> = files.iter().collect();
+    let stored = Neighbors::new(request.sources, &files, None).stored;
+    let stored = stored.of_kind(SHOOT).iter();
+    let running: HashSet<_> = stored.map(|shoot| shoot.qualified()).collect();
+    warnings
+        .retain(|warning| !is_range(warning) || !running.contains(&warning.subject.qualified()));
 }
 
 /// Returns the `selected` files of the new revision, and all others.

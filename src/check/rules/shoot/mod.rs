@@ -1,5 +1,6 @@
 //! Rules that validate Shoots.
 
+pub(crate) mod hazards;
 mod images;
 mod planned_updates;
 pub(super) mod versions;
@@ -21,8 +22,8 @@ pub(crate) mod domain_in_use;
 pub(super) mod duplicate_name;
 mod duplicate_value;
 pub(crate) mod failing_maintenance;
-pub(crate) mod failing_nodes;
-pub(crate) mod failing_reconciliation;
+mod failing_nodes;
+mod failing_reconciliation;
 mod filtered_version_in_use;
 pub(super) mod forbidden_profile_move;
 mod forbidden_setting;
@@ -60,7 +61,7 @@ pub(super) mod repeated_zone;
 mod replaced_version;
 pub(super) mod retired_profile_name;
 pub(super) mod setting_out_of_range;
-pub(crate) mod skipped_rotation;
+mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;

@@ -1,8 +1,13 @@
 //! What the headline reports about nodes.
 
+use std::collections::BTreeSet;
+
 use super::{NodePlan, PlannedHibernation, PlannedPool, ShootEvent, ShootPlan};
+use crate::base::finding::Finding;
 use crate::base::model::cron::Recurrence;
+use crate::check::rules::shoot::hazards::find_hazard_kind;
 use crate::gardener::nodes::{HibernationKind, NodeAction, NodeRange, PoolRemoval, WakeUp};
+use crate::gardener::shoot::validation::HazardKind;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeTotals {
@@ -17,6 +22,8 @@ pub(crate) struct NodeTotals {
     pub hibernated: Vec<String>,
     /// The Shoots that get a schedule with additional downtime.
     pub scheduled: Vec<ScheduledShoot>,
+    /// The harmful settings that the change introduces, each with its Shoot as `namespace/name`.
+    pub hazards: BTreeSet<(HazardKind, String)>,
 }
 
 #[derive(Clone, Debug)]
@@ -52,6 +59,16 @@ impl NodeTotals {
             || !self.removed_pools.is_empty()
             || !self.hibernated.is_empty()
             || !self.scheduled.is_empty()
+            || !self.hazards.is_empty()
+    }
+
+    /// Records those of the new `warnings` that are about a harmful setting.
+    pub(crate) fn add_hazards(&mut self, warnings: &[Finding]) {
+        for warning in warnings {
+            if let Some(kind) = find_hazard_kind(warning.rule) {
+                self.hazards.insert((kind, warning.subject.qualified()));
+            }
+        }
     }
 
     pub(crate) fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
@@ -75,6 +92,7 @@ impl NodeTotals {
         self.removed_pools.extend_from_slice(&other.removed_pools);
         self.hibernated.extend_from_slice(&other.hibernated);
         self.scheduled.extend_from_slice(&other.scheduled);
+        self.hazards.extend(other.hazards.iter().cloned());
     }
 }
 

@@ -10,12 +10,22 @@ use super::violation::{ValidationPhase, Violation};
 use HazardKind::{FailingNodes, FailingReconciliation, SkippedRotation, UnusableRange};
 
 /// What goes wrong. Each kind is reported by one lint rule.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum HazardKind {
     FailingNodes,
     FailingReconciliation,
     UnusableRange,
     SkippedRotation,
+}
+
+impl HazardKind {
+    /// Most harmful first.
+    pub(crate) const ALL: [Self; 4] = [
+        FailingNodes,
+        FailingReconciliation,
+        UnusableRange,
+        SkippedRotation,
+    ];
 }
 
 /// A harmful setting. It never affects admission.

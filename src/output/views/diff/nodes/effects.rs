@@ -3,6 +3,7 @@
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::cron::Recurrence;
 use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
+use crate::gardener::shoot::validation::HazardKind;
 use crate::ops::diff::{
     DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
 };
@@ -10,7 +11,11 @@ use crate::output::views::diff::EntryMarker;
 
 /// The clauses for the headline, such as `replaces 3–9 nodes`, most important first.
 pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
-    let mut clauses = describe_hibernations(totals);
+    let hazards = HazardKind::ALL.into_iter();
+    let mut clauses: Vec<_> = hazards
+        .filter_map(|kind| describe_hazard(totals, kind))
+        .collect();
+    clauses.extend(describe_hibernations(totals));
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     let removes = match totals.removed.minimum {
         0 => "may remove",
@@ -31,6 +36,21 @@ pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Ve
         clauses.push(format!("may replace the nodes of {pools}"));
     }
     clauses
+}
+
+fn describe_hazard(totals: &NodeTotals, kind: HazardKind) -> Option<String> {
+    let mut hazards = totals.hazards.iter().filter(|(other, _)| *other == kind);
+    let (_, first) = hazards.next()?;
+    let shoots = match hazards.count() {
+        0 => first.clone(),
+        others => pluralize(others + 1, "Shoot"),
+    };
+    Some(match kind {
+        HazardKind::FailingNodes => format!("keeps nodes of {shoots} from starting"),
+        HazardKind::FailingReconciliation => format!("makes the reconciliation of {shoots} fail"),
+        HazardKind::UnusableRange => format!("leaves {shoots} with an unusable network range"),
+        HazardKind::SkippedRotation => format!("prevents the etcd key rotation of {shoots}"),
+    })
 }
 
 fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
