@@ -12,6 +12,7 @@ pub(crate) mod memo;
 #[allow(missing_docs)]
 pub mod model;
 pub mod release;
+pub(crate) mod revisions;
 pub(crate) mod sanitize;
 pub(crate) mod short_strings;
 pub(crate) mod sort;

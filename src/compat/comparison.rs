@@ -4,6 +4,7 @@ use super::impact_risks::label_changes;
 use crate::analysis::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
+use crate::base::revisions::Revisions;
 use crate::ops::diff::{
     ChangedObject, Comparison, Diff, FieldEdit, NO_SHOOTS, NodePlan, ObjectDetails,
 };
@@ -45,7 +46,7 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
         section: path.clone(),
         path: path.clone(),
         place: object.item.name_at(),
-        values: [None, None],
+        values: Revisions::default(),
         is_unknown_field: false,
     });
     ObjectDetails {

@@ -7,23 +7,24 @@ use super::regressions::ForecastComparison;
 use super::{ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, UpdateChange};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::shoot::Shoot;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{
     Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
 };
 
-/// Compares the forecasts of a Shoot. Each array holds the old and the new revision.
+/// Compares the forecasts of a Shoot.
 ///
 /// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
 /// in both.
 pub(crate) fn compare_forecasts<'a>(
-    forecasters: [&Forecaster<'_, 'a>; 2],
-    [old, new]: [ForecastSubject<'_, 'a>; 2],
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
+    Revisions { old, new }: Revisions<ForecastSubject<'_, 'a>>,
     edits: Option<&ProfileEdits<'_>>,
 ) -> ForecastDifference<'a> {
     if !old.is_maintained() || !new.is_maintained() {
         return ForecastDifference::default();
     }
-    let [old_forecaster, forecaster] = forecasters;
+    let (old_forecaster, forecaster) = (forecasters.old, forecasters.new);
     let is_affected =
         |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
     let checks_state = is_affected(&Cluster::new(new.shoot));
@@ -75,19 +76,20 @@ pub(crate) fn compare_forecasts<'a>(
 
 /// Lists the versions of an unchanged Shoot for which the next window has a different result.
 pub(crate) fn find_update_changes<'a>(
-    forecasters: [&Forecaster<'_, 'a>; 2],
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
     subject: ForecastSubject<'_, 'a>,
     edits: &ProfileEdits<'_>,
 ) -> Vec<UpdateChange<'a>> {
     let cluster = Cluster::new(subject.shoot);
-    let [old, new] = forecasters.map(|forecaster| forecaster.plan_window(cluster.clone(), None));
-    if forecasters[1].is_equivalent(&old, &new) && !edits.affects_window(subject.shoot, &new) {
+    let Revisions { old, new } =
+        forecasters.map(|forecaster| forecaster.plan_window(cluster.clone(), None));
+    if forecasters.new.is_equivalent(&old, &new) && !edits.affects_window(subject.shoot, &new) {
         return Vec::new();
     }
-    match forecasters.map(|forecaster| forecaster.forecast_next_window(subject)) {
-        [Some(old), Some(new)] => new.compare_all(&old),
-        _ => Vec::new(),
-    }
+    let windows = forecasters.map(|forecaster| forecaster.forecast_next_window(subject));
+    windows
+        .transpose()
+        .map_or_else(Vec::new, |Revisions { old, new }| new.compare_all(&old))
 }
 
 /// Whether a profile change certainly leaves the next window of an unchanged Shoot as it is, and
@@ -95,19 +97,20 @@ pub(crate) fn find_update_changes<'a>(
 ///
 /// The control plane and each pool are planned separately, because far more Shoots share those.
 pub(crate) fn is_unaffected<'a>(
-    forecasters: [&Forecaster<'_, 'a>; 2],
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
     edits: &ProfileEdits<'_>,
     shoot: &Shoot<'a>,
 ) -> bool {
     let cluster = Cluster::new(shoot);
     let keeps_schedule = |pools: Vec<MaintainedPool<'a>>| {
         let part = Cluster { pools, ..cluster };
-        let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
+        let Revisions { old, new } =
+            forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
         old.len() == new.len()
             && old.iter().zip(new.iter()).all(|(old, new)| {
                 let (old, new) = (&old.simulated, &new.simulated);
                 old.at == new.at
-                    && forecasters[1].is_equivalent(old, new)
+                    && forecasters.new.is_equivalent(old, new)
                     && !edits.affects_window(shoot, new)
             })
     };

@@ -10,6 +10,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::yaml::NodeValue;
 use crate::gardener::maintenance::{Cluster, SimulatedWindow};
 use crate::gardener::shoot::ImageVersion;
@@ -33,7 +34,7 @@ pub(crate) struct ProfileEdits<'a> {
 
 /// Compares the revisions of a CloudProfile once, however many children it has.
 #[derive(Default)]
-pub(crate) struct ProfileEditsCache<'a>(HashMap<(ObjectId<'a>, ObjectId<'a>), ProfileEdits<'a>>);
+pub(crate) struct ProfileEditsCache<'a>(HashMap<Revisions<ObjectId<'a>>, ProfileEdits<'a>>);
 
 impl<'a> ProfileEditsCache<'a> {
     pub(crate) fn compare(
@@ -45,7 +46,7 @@ impl<'a> ProfileEditsCache<'a> {
             old.parent.unwrap_or(old.item),
             new.parent.unwrap_or(new.item),
         );
-        let key = (old_root.object_id(), new_root.object_id());
+        let key = Revisions::new(old_root, new_root).map(DecodedObject::object_id);
         let compare_roots = || ProfileEdits::between(old_root, new_root);
         let mut edits = self.0.entry(key).or_insert_with(compare_roots).clone();
         edits.is_global |= old.item.release() != new.item.release()
@@ -64,7 +65,7 @@ impl<'a> ProfileEdits<'a> {
     }
 
     fn with_objects(mut self, old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
-        self.compare_specs([old, new].map(|item| item.cursor().field("spec")));
+        self.compare_specs(Revisions::new(old, new).map(|item| item.cursor().field("spec")));
         self
     }
 
@@ -134,16 +135,19 @@ impl<'a> ProfileEdits<'a> {
                 .any(|name| self.names.contains(name))
     }
 
-    fn compare_specs(&mut self, specs: [Cursor<'a>; 2]) {
-        let field =
-            |sections: [Cursor<'a>; 2], name: &str| sections.map(|section| section.field(name));
+    fn compare_specs(&mut self, specs: Revisions<Cursor<'a>>) {
+        let field = |sections: Revisions<Cursor<'a>>, name: &str| {
+            sections.map(|section| section.field(name))
+        };
         for name in list_edited_fields(specs) {
             let sections = field(specs, name);
             self.reaches_images |= !matches!(name, "kubernetes" | "volumeTypes");
             match name {
                 "machineTypes" | "volumeTypes" | "regions" => {
                     let entries = find_edited_entries(sections, "name");
-                    let is_modified = |[old, new]: &[Vec<_>; 2]| !old.is_empty() && !new.is_empty();
+                    let is_modified = |Revisions { old, new }: &Revisions<Vec<_>>| {
+                        !old.is_empty() && !new.is_empty()
+                    };
                     self.modifies_machines |=
                         name != "volumeTypes" && entries.values().any(is_modified);
                     self.names.extend(entries.into_keys());
@@ -160,12 +164,17 @@ impl<'a> ProfileEdits<'a> {
         }
     }
 
-    fn compare_images(&mut self, lists: [Cursor<'a>; 2]) {
+    fn compare_images(&mut self, lists: Revisions<Cursor<'a>>) {
         for (image, entries) in find_edited_entries(lists, "name") {
             self.images.insert(image);
-            match (&entries[0][..], &entries[1][..]) {
-                (&[old], &[new]) if list_edited_fields([old, new]) == ["versions"] => {
-                    self.compare_versions(image, [old, new].map(|entry| entry.field("versions")));
+            match (&entries.old[..], &entries.new[..]) {
+                (&[old], &[new])
+                    if list_edited_fields(Revisions::new(old, new)) == ["versions"] =>
+                {
+                    self.compare_versions(
+                        image,
+                        Revisions::new(old, new).map(|entry| entry.field("versions")),
+                    );
                 }
                 _ => self.versions.extend([(image, "")]),
             }
@@ -173,10 +182,10 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// A new classification or expiration date changes only the plans of maintenance.
-    fn compare_versions(&mut self, image: &'a str, lists: [Cursor<'a>; 2]) {
+    fn compare_versions(&mut self, image: &'a str, lists: Revisions<Cursor<'a>>) {
         for (version, entries) in find_edited_entries(lists, "version") {
-            let is_rescheduled = match (&entries[0][..], &entries[1][..]) {
-                (&[old], &[new]) => (list_edited_fields([old, new]).into_iter())
+            let is_rescheduled = match (&entries.old[..], &entries.new[..]) {
+                (&[old], &[new]) => (list_edited_fields(Revisions::new(old, new)).into_iter())
                     .all(|name| matches!(name, "classification" | "expirationDate")),
                 _ => false,
             };
@@ -187,27 +196,27 @@ impl<'a> ProfileEdits<'a> {
     }
 }
 
-fn list_edited_fields(maps: [Cursor<'_>; 2]) -> Vec<&str> {
+fn list_edited_fields(maps: Revisions<Cursor<'_>>) -> Vec<&str> {
     let names: BTreeSet<&str> = maps
         .iter()
         .flat_map(|map| map.map(|name, _| *name).value)
         .collect();
-    let is_edited = |name: &&str| !is_equal(maps[0].field(name), maps[1].field(name));
+    let is_edited = |name: &&str| !is_equal(maps.old.field(name), maps.new.field(name));
     names.into_iter().filter(is_edited).collect()
 }
 
 /// Returns the old and the new entries for each `key` whose entries differ.
 fn find_edited_entries<'a>(
-    lists: [Cursor<'a>; 2],
+    lists: Revisions<Cursor<'a>>,
     key: &str,
-) -> BTreeMap<&'a str, [Vec<Cursor<'a>>; 2]> {
-    let mut entries: BTreeMap<&str, [Vec<Cursor<'a>>; 2]> = BTreeMap::new();
-    for (side, list) in lists.into_iter().enumerate() {
-        for entry in list.list(|entry| entry).value {
+) -> BTreeMap<&'a str, Revisions<Vec<Cursor<'a>>>> {
+    let mut entries: BTreeMap<&str, Revisions<Vec<Cursor<'a>>>> = BTreeMap::new();
+    for side in Side::BOTH {
+        for entry in lists[side].list(|entry| entry).value {
             entries.entry(*entry.field(key).string()).or_default()[side].push(entry);
         }
     }
-    entries.retain(|_, [old, new]| !are_equal(old, new));
+    entries.retain(|_, Revisions { old, new }| !are_equal(old, new));
     entries
 }
 

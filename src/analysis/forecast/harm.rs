@@ -4,6 +4,7 @@ use super::images::{ArtifactFields, FlavorValues};
 use super::steps::{Component, UpdateStep};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::shoot::{ImageVersion, Rejection, RejectionCause};
@@ -49,7 +50,7 @@ pub(crate) enum Harm<'a> {
     ForcedUpgrade(VersionMove<'a>),
     VariantChanged(VersionMove<'a>),
     /// The old and the new flavors of a version.
-    FlavorChanged(ImageVersion<'a>, [Vec<FlavorValues<'a>>; 2]),
+    FlavorChanged(ImageVersion<'a>, Revisions<Vec<FlavorValues<'a>>>),
     /// The old and, if it is known, the new provider image of a version.
     ArtifactChanged(
         ImageVersion<'a>,
@@ -57,7 +58,7 @@ pub(crate) enum Harm<'a> {
         Option<ArtifactFields<'a>>,
     ),
     /// The old and the new provider image of an update's target, which have changed places.
-    ArtifactSwapped(VersionMove<'a>, [ArtifactFields<'a>; 2]),
+    ArtifactSwapped(VersionMove<'a>, Revisions<ArtifactFields<'a>>),
 }
 
 impl Harm<'_> {

@@ -10,13 +10,14 @@ use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::gardener::capability::traits;
 use crate::gardener::provider::lookup::architectures::find_named_architecture;
 use crate::gardener::shoot::{RejectionCause, TypeName};
 
 /// A worker pool in the old and the new forecast of its Shoot.
 pub(super) struct PoolComparison<'f, 'a> {
-    pub forecasters: [&'f Forecaster<'f, 'a>; 2],
+    pub forecasters: Revisions<&'f Forecaster<'f, 'a>>,
     pub old: &'f Forecast<'a>,
     pub new: &'f Forecast<'a>,
     /// The pool's index in the old revision.
@@ -28,20 +29,22 @@ impl<'a> PoolComparison<'_, 'a> {
     /// `steps` holds the pool's image updates in both revisions. Returns each harm with its date.
     pub(crate) fn compare_images(
         &self,
-        steps: &[Vec<UpdateStep<'_, 'a>>; 2],
+        steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) -> Vec<(Option<Time>, Harm<'a>)> {
         let (previous, pool) = (self.previous, self.pool);
         let mut harms: Vec<_> = (self.compare_current_image().into_iter())
             .map(|harm| (None, harm))
             .collect();
         // A pool's images after the first are the targets of its updates, in order.
-        let [old, new] = [(self.old, previous, &steps[0]), (self.new, pool, &steps[1])].map(
-            |(forecast, pool, steps)| {
-                let updates = steps.iter().copied().filter(|step| step.target().is_some());
-                let targets = forecast.images.get(pool).into_iter().flatten().skip(1);
-                updates.zip(targets).collect::<Vec<_>>()
-            },
-        );
+        let [old, new] = [
+            (self.old, previous, &steps.old),
+            (self.new, pool, &steps.new),
+        ]
+        .map(|(forecast, pool, steps)| {
+            let updates = steps.iter().copied().filter(|step| step.target().is_some());
+            let targets = forecast.images.get(pool).into_iter().flatten().skip(1);
+            updates.zip(targets).collect::<Vec<_>>()
+        });
         let describe = |step| describe_step(Component::Image(pool), step);
         let date = |step: UpdateStep<'_, '_>| step.window.simulated.date;
         let earlier = |time: Time| old.iter().filter(move |(step, _)| step.time() <= time);
@@ -64,15 +67,15 @@ impl<'a> PoolComparison<'_, 'a> {
             });
             harms.extend(harm.map(|harm| (date(*step), harm)));
         }
-        let [old_forecaster, forecaster] = self.forecasters;
         let old_images = &self.old.images[previous];
-        let old_change = find_variant_change(old_forecaster, &old, old_images, &[]);
+        let old_change = find_variant_change(self.forecasters.old, &old, old_images, &[]);
         // A provider image that the pool had, or would have got anyway, is of the right variant.
         let safe = old.iter().take_while(|(step, _)| {
             old_change.is_none_or(|change| !std::ptr::eq(change.window, step.window))
         });
         let known = &old_images[..old_images.len().min(1 + safe.count())];
-        if let Some(step) = find_variant_change(forecaster, &new, &self.new.images[pool], known)
+        if let Some(step) =
+            find_variant_change(self.forecasters.new, &new, &self.new.images[pool], known)
             && old_change.is_none_or(|change| change.time() > step.time())
         {
             harms.push((date(step), Harm::VariantChanged(describe(step))));
@@ -139,7 +142,7 @@ impl<'a> PoolComparison<'_, 'a> {
         {
             harms.push(Harm::FlavorChanged(
                 new.version,
-                [old.flavors.clone(), new.flavors.clone()],
+                Revisions::new(old.flavors.clone(), new.flavors.clone()),
             ));
         }
         harms
@@ -165,10 +168,10 @@ impl<'a> PoolComparison<'_, 'a> {
         let [mut removed, mut added] = [before.clone(), after.clone()];
         removed.retain(|field| !after.contains(field));
         added.retain(|field| !before.contains(field));
-        let [old_forecaster, forecaster] = self.forecasters;
-        let is_swapped = !old_forecaster.list_architectures(&added).is_empty()
-            && !forecaster.list_architectures(&removed).is_empty();
-        is_swapped.then(|| Harm::ArtifactSwapped(update, [before.clone(), after.clone()]))
+        let is_swapped = !self.forecasters.old.list_architectures(&added).is_empty()
+            && !self.forecasters.new.list_architectures(&removed).is_empty();
+        is_swapped
+            .then(|| Harm::ArtifactSwapped(update, Revisions::new(before.clone(), after.clone())))
     }
 
     /// Checks a provider image that the pool did not get before.
@@ -183,15 +186,14 @@ impl<'a> PoolComparison<'_, 'a> {
             return None;
         }
         let own = self.new.cluster.pools.get(self.pool)?.architecture;
-        let [old_forecaster, forecaster] = self.forecasters;
         let named = fields
             .iter()
             .find_map(|(_, reference)| find_named_architecture(reference));
         let architecture = named.or_else(|| {
-            let other =
-                (forecaster.list_architectures(fields).into_iter()).find(|name| *name != own)?;
+            let other = (self.forecasters.new.list_architectures(fields).into_iter())
+                .find(|name| *name != own)?;
             // An image that was in use for this architecture alone is wrong for the other one.
-            let known = old_forecaster.list_architectures(fields);
+            let known = self.forecasters.old.list_architectures(fields);
             (known.is_empty() || known.iter().any(|name| *name != own)).then_some(other)
         })?;
         (architecture != own).then(|| Harm::WrongArchitecture(update, fields.clone(), architecture))
@@ -200,7 +202,7 @@ impl<'a> PoolComparison<'_, 'a> {
 
 /// Tells a different flavor from a renamed one, if the provider images are not known.
 fn is_other_flavor<'a>(
-    [old_forecaster, forecaster]: [&Forecaster<'_, 'a>; 2],
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
     old: &SelectedImage<'a>,
     new: &SelectedImage<'a>,
 ) -> bool {
@@ -213,14 +215,14 @@ fn is_other_flavor<'a>(
                 && !values.iter().any(|value| old_values.contains(value))
                 && (old_values
                     .iter()
-                    .any(|value| forecaster.defines_value(name, value))
+                    .any(|value| forecasters.new.defines_value(name, value))
                     || values
                         .iter()
-                        .any(|value| old_forecaster.defines_value(name, value)))
+                        .any(|value| forecasters.old.defines_value(name, value)))
         })
     };
-    forecaster.list_flavors(new.version).contains(before)
-        || old_forecaster.list_flavors(old.version).contains(after)
+    forecasters.new.list_flavors(new.version).contains(before)
+        || forecasters.old.list_flavors(old.version).contains(after)
         || before.iter().any(|capability| conflicts(capability, after))
 }
 

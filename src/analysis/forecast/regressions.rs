@@ -7,6 +7,7 @@ use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
 use crate::gardener::shoot::{Rejection, RejectionCause, TypeName};
 
@@ -15,7 +16,7 @@ const WINDOW_INTERVAL_SECONDS: i64 = 86_400;
 
 /// The old and the new forecast of one Shoot, and the regressions found so far.
 pub(super) struct ForecastComparison<'f, 'a> {
-    pub forecasters: [&'f Forecaster<'f, 'a>; 2],
+    pub forecasters: Revisions<&'f Forecaster<'f, 'a>>,
     pub old: &'f Forecast<'a>,
     pub new: &'f Forecast<'a>,
     pub regressions: Vec<Regression<'a>>,
@@ -23,7 +24,7 @@ pub(super) struct ForecastComparison<'f, 'a> {
 
 impl<'f, 'a> ForecastComparison<'f, 'a> {
     pub(super) fn new(
-        forecasters: [&'f Forecaster<'f, 'a>; 2],
+        forecasters: Revisions<&'f Forecaster<'f, 'a>>,
         old: &'f Forecast<'a>,
         new: &'f Forecast<'a>,
     ) -> Self {
@@ -46,10 +47,10 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             let is_covered =
                 component.pool().is_some() && version == Some(("", cluster.kubernetes));
             if let Some(previous) = self.find_previous(component).filter(|_| !is_covered) {
-                let steps = [
+                let steps = Revisions::new(
                     self.old.list_steps(previous),
                     self.new.list_steps(component),
-                ];
+                );
                 self.compare_failures(component, &steps);
                 self.compare_forced_upgrades(component, &steps);
                 if let (Component::Image(old), Component::Image(new)) = (previous, component) {
@@ -224,7 +225,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
     fn compare_failures(
         &mut self,
         component: Component,
-        [old, new]: &[Vec<UpdateStep<'_, 'a>>; 2],
+        Revisions { old, new }: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) {
         for step in new {
             let Outcome::Fails { cause, fault } = step.outcome else {
@@ -246,9 +247,9 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
     fn compare_forced_upgrades(
         &mut self,
         component: Component,
-        steps: &[Vec<UpdateStep<'_, 'a>>; 2],
+        steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) {
-        let [old, new] = steps.each_ref().map(|steps| {
+        let Revisions { old, new } = steps.as_ref().map(|steps| {
             let mut forced: Vec<_> = steps
                 .iter()
                 .copied()

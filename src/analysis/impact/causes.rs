@@ -9,6 +9,7 @@ use crate::analysis::impact::{ImpactCause, ProfileRevision};
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Strategy;
 
 /// The two revisions of a profile, and the reference time.
@@ -148,13 +149,11 @@ impl ProfileComparison<'_, '_> {
         if select_flavor(self.old, a, before).0 != select_flavor(self.new, b, after).0
             || version_key(was).0 != version_key(is).0
         {
-            let machines = [self.old.machine_type(a), self.new.machine_type(b)].map(machine_key);
+            let machines =
+                Revisions::new(self.old.machine_type(a), self.new.machine_type(b)).map(machine_key);
             let is_version_changed = version_key(was) != version_key(is);
-            let selection = selection_causes(
-                machines[0] != machines[1],
-                is_version_changed,
-                self.vocabulary,
-            );
+            let selection =
+                selection_causes(machines.is_changed(), is_version_changed, self.vocabulary);
             let attribute = |cause| self.new.attribute_flavor_change(is, cause);
             causes.extend(selection.into_iter().map(attribute));
         }

@@ -9,6 +9,7 @@ use crate::analysis::impact::{
 use crate::analysis::messages::group_by_key;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::cursor::Spanned;
+use crate::base::revisions::Revisions;
 
 use crate::gardener::matching::{self, ImageRequest, default_image};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -54,7 +55,7 @@ pub(super) fn compare_compatibility<'a>(
                 change.new,
             );
             let effect = (change.kind(), change.causes.clone());
-            let values = [change.before.clone(), change.after.clone()];
+            let values = Revisions::new(change.before.clone(), change.after.clone());
             keyed.push(((subject, effect, values), change));
         }
     }
@@ -81,7 +82,7 @@ fn group_machine_types<'a>(
     let keyed = new.machines.iter().filter_map(|(&name, &index)| {
         let previous = *old.machines.get(name)?;
         let machine_type = new.machine_type(index);
-        let keys = [old.machine_type(previous), machine_type].map(machine_key);
+        let keys = Revisions::new(old.machine_type(previous), machine_type).map(machine_key);
         let own = !machine_type.name.span.is_elsewhere();
         let key = (describe(old, previous), describe(new, index), keys, own);
         Some((key, (name, previous, index)))
@@ -92,7 +93,7 @@ fn group_machine_types<'a>(
             names: members.iter().map(|(name, ..)| *name).collect(),
             old: members[0].1,
             new: members[0].2,
-            changed: keys[0] != keys[1],
+            changed: keys.is_changed(),
             own,
         })
         .collect()
@@ -106,7 +107,7 @@ fn group_image_versions<'a>(
         let previous = *old.versions.get(&name)?;
         let before = &old.matcher.versions()[previous];
         let after = &new.matcher.versions()[index];
-        let keys = [before.version, after.version].map(version_key);
+        let keys = Revisions::new(before.version, after.version).map(version_key);
         let key = (
             before.class,
             after.class,
@@ -121,7 +122,7 @@ fn group_image_versions<'a>(
             names: members.iter().map(|(name, ..)| *name).collect(),
             old: members[0].1,
             new: members[0].2,
-            changed: keys[0] != keys[1],
+            changed: keys.is_changed(),
         })
         .collect()
 }

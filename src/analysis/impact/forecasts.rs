@@ -18,6 +18,7 @@ use crate::base::config::Gates;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{ProfileAvailability, ShootRequest, admit_shoot, default_shoot};
 
@@ -36,7 +37,7 @@ impl<'a> ProfileRevision<'a> {
 /// Finds what a profile change does to each of its Shoots.
 pub(super) struct ProfileForecasts<'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
-    forecasters: [Forecaster<'c, 'a>; 2],
+    forecasters: Revisions<Forecaster<'c, 'a>>,
     /// The results for unchanged Shoots, by their equivalence key.
     shared: Memo<Vec<u8>, (ForecastDifference<'a>, Vec<UpdateChange<'a>>)>,
 }
@@ -64,7 +65,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
-            forecasters: [old.forecaster(now), new.forecaster(now)],
+            forecasters: Revisions::new(old.forecaster(now), new.forecaster(now)),
             shared: Memo::new(),
         }
     }
@@ -76,7 +77,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         user: &ReferencingShoot<'a>,
         stored: &Shoot<'a>,
     ) -> ShootOutcome<'a> {
-        let (forecasters, edits) = (self.forecasters.each_ref(), self.comparison.edits);
+        let (forecasters, edits) = (self.forecasters.as_ref(), self.comparison.edits);
         if is_unaffected(forecasters, edits, stored) {
             return ShootOutcome::default();
         }
@@ -87,7 +88,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         if !user.changed {
             let compare = || {
                 (
-                    compare_forecasts(forecasters, [old, old], Some(edits)),
+                    compare_forecasts(forecasters, Revisions::both(old), Some(edits)),
                     find_update_changes(forecasters, old, edits),
                 )
             };
@@ -99,8 +100,13 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
                 updates: locate_updates(difference.updates, user.new, stored),
             };
         }
-        let profiles = [self.comparison.old, self.comparison.new];
-        let outcome = compare_changed_shoot([user.old, user.new], profiles, forecasters, true);
+        let profiles = Revisions::new(self.comparison.old, self.comparison.new);
+        let outcome = compare_changed_shoot(
+            Revisions::new(user.old, user.new),
+            profiles,
+            forecasters,
+            true,
+        );
         ShootOutcome {
             regressions: outcome.by_profile,
             ..ShootOutcome::default()
@@ -111,9 +117,9 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
 /// Returns the risks that the edit of a Shoot causes, alone or together with an edit of its profile,
 /// and all its new updates.
 pub(crate) fn forecast_edited_shoot<'a>(
-    items: [&'a DecodedObject<'a>; 2],
-    [old, new]: [&ProfileRevision<'a>; 2],
-    forecasters: [&Forecaster<'_, 'a>; 2],
+    items: Revisions<&'a DecodedObject<'a>>,
+    profiles: Revisions<&ProfileRevision<'a>>,
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
 ) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
     if items
         .iter()
@@ -121,10 +127,10 @@ pub(crate) fn forecast_edited_shoot<'a>(
     {
         return Default::default();
     }
-    let keeps_profile =
-        items[0].key() == items[1].key() && old.usable.identity() == new.usable.identity();
-    let outcome = compare_changed_shoot(items, [old, new], forecasters, keeps_profile);
-    let mut risks = collect_risks(&outcome.by_shoot, new);
+    let keeps_profile = items.old.key() == items.new.key()
+        && profiles.old.usable.identity() == profiles.new.usable.identity();
+    let outcome = compare_changed_shoot(items, profiles, forecasters, keeps_profile);
+    let mut risks = collect_risks(&outcome.by_shoot, profiles.new);
     for risk in &mut risks {
         risk.place = None;
     }
@@ -132,36 +138,38 @@ pub(crate) fn forecast_edited_shoot<'a>(
 }
 
 fn compare_changed_shoot<'a>(
-    items: [&'a DecodedObject<'a>; 2],
-    profiles: [&ProfileRevision<'a>; 2],
-    forecasters: [&Forecaster<'_, 'a>; 2],
+    items: Revisions<&'a DecodedObject<'a>>,
+    profiles: Revisions<&ProfileRevision<'a>>,
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
     keeps_profile: bool,
 ) -> EditedShootOutcome<'a> {
-    let [Some(previous), Some(written)] = items.map(DecodedObject::shoot) else {
+    let (Some(previous), Some(written)) = (items.old.shoot(), items.new.shoot()) else {
         return EditedShootOutcome::default();
     };
-    let [old_profile, profile] =
-        profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
+    let Revisions {
+        old: old_profile,
+        new: profile,
+    } = profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
     let request = ShootRequest {
         profile,
         old: Some((&previous, old_profile)),
         create: false,
         gates: Gates::default(),
     };
-    let shoots = [
+    let shoots = Revisions::new(
         default_shoot(&previous, old_profile).shoot,
         admit_shoot(&written, request).shoot,
-    ];
-    let [old, new] = [0, 1].map(|side| ForecastSubject {
+    );
+    let Revisions { old, new } = Revisions::from_fn(|side| ForecastSubject {
         item: items[side],
         shoot: &shoots[side],
     });
-    let difference = compare_forecasts(forecasters, [old, new], None);
+    let difference = compare_forecasts(forecasters, Revisions::new(old, new), None);
     let all = locate_regressions(difference.regressions, new.item, new.shoot, true);
     let unchanged = if all.is_empty() || !keeps_profile {
         Vec::new()
     } else {
-        let regressions = compare_forecasts(forecasters, [old, old], None).regressions;
+        let regressions = compare_forecasts(forecasters, Revisions::both(old), None).regressions;
         locate_regressions(regressions, new.item, old.shoot, true)
     };
     let key =

@@ -15,6 +15,7 @@ use super::{
 use crate::analysis::forecast::Harm;
 use crate::analysis::messages::group_by_key;
 use crate::analysis::messages::rejections::describe_rejection;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::shoot::{RejectionCause, TypeName};
 
@@ -156,17 +157,17 @@ fn describe_invalid_pool<'a>(
             (change.after, change.new) = (after.0.and_then(text), after.1);
         }
         Cause::Incompatible(name, (image, version)) => {
-            let machines = [old, new].map(|revision| {
+            let machines = Revisions::new(old, new).map(|revision| {
                 let index = revision.offer.machine(name)?;
                 Some(machine_key(revision.machine_type(index)))
             });
-            let versions = [old, new].map(|revision| {
+            let versions = Revisions::new(old, new).map(|revision| {
                 let index = revision.offer.version(image, version)?;
                 Some(version_key(revision.image_version(index)))
             });
             change.causes = selection_causes(
-                machines[0] != machines[1],
-                versions[0] != versions[1],
+                machines.is_changed(),
+                versions.is_changed(),
                 comparison.vocabulary,
             );
             (change.entry, change.new) = (None, None);

@@ -9,6 +9,7 @@ use crate::analysis::impact::{
 };
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
+use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 
 /// The entry name for `spec.type`.
@@ -16,21 +17,26 @@ pub(super) const PROVIDER_TYPE: &str = "type";
 /// The entry name for `controlPlane.allowZonePinning`.
 pub(super) const ZONE_PINNING: &str = "allowZonePinning";
 
-/// The old and the new revision.
-type Revisions<'r, 'a> = [&'r ProfileRevision<'a>; 2];
-
 /// The old and the new value of a property, with their locations.
 struct ChangedProperty {
     cause: ImpactCause,
-    sides: [(String, Span); 2],
+    sides: Revisions<(String, Span)>,
 }
 
 impl ChangedProperty {
-    fn into_change<'a>(self, [old, new]: Revisions<'_, 'a>, entry: ImpactEntry<'a>) -> Change<'a> {
+    fn into_change<'a>(
+        self,
+        profiles: Revisions<&ProfileRevision<'a>>,
+        entry: ImpactEntry<'a>,
+    ) -> Change<'a> {
         let mut change = Change::new(ImpactDetail::Changed, vec![self.cause]);
-        let [(before, old_span), (after, new_span)] = self.sides;
-        [change.before, change.after] = [before, after].map(ChangeValue::Text).map(Some);
-        (change.old, change.new) = (old.place(old_span), new.place(new_span));
+        let Revisions {
+            old: (before, old_span),
+            new: (after, new_span),
+        } = self.sides;
+        change.before = Some(ChangeValue::Text(before));
+        change.after = Some(ChangeValue::Text(after));
+        (change.old, change.new) = (profiles.old.place(old_span), profiles.new.place(new_span));
         change.entry = Some(entry);
         change
     }
@@ -41,14 +47,15 @@ pub(super) fn compare_properties<'a>(
     new: &ProfileRevision<'a>,
     changes: &mut Vec<Change<'a>>,
 ) {
+    let profiles = Revisions::new(old, new);
     for (&name, &index) in &new.machines {
         let Some(&previous) = old.machines.get(name) else {
             continue;
         };
-        for property in compare_machine_types([old.machine_type(previous), new.machine_type(index)])
-        {
+        let machines = Revisions::new(old.machine_type(previous), new.machine_type(index));
+        for property in compare_machine_types(machines) {
             let entry = ImpactEntry::new(ImpactEntryKind::MachineType, name);
-            let mut change = property.into_change([old, new], entry);
+            let mut change = property.into_change(profiles, entry);
             change.machine_types.push(name);
             changes.push(change);
         }
@@ -57,7 +64,7 @@ pub(super) fn compare_properties<'a>(
         let Some(&previous) = old.versions.get(&(image, version)) else {
             continue;
         };
-        let versions = [old.image_version(previous), new.image_version(index)];
+        let versions = Revisions::new(old.image_version(previous), new.image_version(index));
         let mut properties = PropertyChanges::new(versions.map(|entry| entry.version().span));
         properties.compare(
             ImpactCause::KubeletConstraint,
@@ -66,7 +73,7 @@ pub(super) fn compare_properties<'a>(
         );
         for property in properties.changed {
             let entry = ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version);
-            let mut change = property.into_change([old, new], entry);
+            let mut change = property.into_change(profiles, entry);
             change.images.push((image, version));
             changes.push(change);
         }
@@ -78,9 +85,9 @@ pub(super) fn compare_properties<'a>(
         let Some(before) = old.offer.volume_type(name).filter(|_| seen.insert(name)) else {
             continue;
         };
-        for property in compare_volume_types([before, after]) {
+        for property in compare_volume_types(Revisions::new(before, after)) {
             let entry = ImpactEntry::new(ImpactEntryKind::VolumeType, name);
-            let mut change = property.into_change([old, new], entry);
+            let mut change = property.into_change(profiles, entry);
             change.volume_types.push(name);
             changes.push(change);
         }
@@ -91,16 +98,21 @@ pub(super) fn compare_properties<'a>(
         };
         for zone in region.zones.iter() {
             if let Some(previous) = before.zones.iter().find(|entry| *entry.name == *zone.name) {
-                compare_availability([old, new], [previous, zone], *region.name, changes);
+                compare_availability(
+                    profiles,
+                    Revisions::new(previous, zone),
+                    *region.name,
+                    changes,
+                );
             }
         }
     }
-    compare_settings([old, new], changes);
+    compare_settings(profiles, changes);
 }
 
 /// Compares the profile-wide settings that admission checks on Shoot updates
 /// (`docs/gardener/shoot.md#admission-of-updates`).
-fn compare_settings<'a>(revisions: Revisions<'_, 'a>, changes: &mut Vec<Change<'a>>) {
+fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mut Vec<Change<'a>>) {
     let provider_types = revisions.map(|revision| {
         let name = revision.spec().provider_type;
         let value = (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
@@ -121,11 +133,12 @@ fn compare_settings<'a>(revisions: Revisions<'_, 'a>, changes: &mut Vec<Change<'
             .map(|limit| ChangeValue::Text(limit.to_string()));
         (value, limit.value.and_then(|_| revision.place(limit.span)))
     });
-    for (kind, name, [(before, old), (after, new)]) in [
+    for (kind, name, settings) in [
         (ImpactEntryKind::Setting, PROVIDER_TYPE, provider_types),
         (ImpactEntryKind::Setting, ZONE_PINNING, zone_pinning),
         (ImpactEntryKind::Limit, "maxNodesTotal", limits),
     ] {
+        let ((before, old), (after, new)) = (settings.old, settings.new);
         if before != after {
             let mut change = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
             change.entry = Some(ImpactEntry::new(kind, name));
@@ -139,12 +152,12 @@ fn compare_settings<'a>(revisions: Revisions<'_, 'a>, changes: &mut Vec<Change<'
 /// Collects the properties of one entry that differ.
 struct PropertyChanges {
     /// The locations of the entry's name, used for properties that are not set.
-    names: [Span; 2],
+    names: Revisions<Span>,
     changed: Vec<ChangedProperty>,
 }
 
 impl PropertyChanges {
-    fn new(names: [Span; 2]) -> Self {
+    fn new(names: Revisions<Span>) -> Self {
         let changed = Vec::new();
         Self { names, changed }
     }
@@ -153,11 +166,10 @@ impl PropertyChanges {
         &mut self,
         cause: ImpactCause,
         field: &str,
-        values: [Option<Spanned<T>>; 2],
+        values: Revisions<Option<Spanned<T>>>,
     ) {
-        let [before, after] = values.map(|value| Some(value?.value));
-        if before != after {
-            let sides = [0, 1].map(|revision| match values[revision] {
+        if values.map(|value| Some(value?.value)).is_changed() {
+            let sides = Revisions::from_fn(|revision| match values[revision] {
                 Some(Spanned { value, span }) => (format!("{field} {value}"), span),
                 None => (format!("no {field}"), self.names[revision]),
             });
@@ -165,14 +177,14 @@ impl PropertyChanges {
         }
     }
 
-    fn compare_usable(&mut self, flags: [Spanned<Option<bool>>; 2]) {
+    fn compare_usable(&mut self, flags: Revisions<Spanned<Option<bool>>>) {
         let usable = flags.map(|flag| *flag != Some(false));
-        let cause = match usable {
-            [true, false] => ImpactCause::NotUsable,
-            [false, true] => ImpactCause::ChangedEntry,
+        let cause = match (usable.old, usable.new) {
+            (true, false) => ImpactCause::NotUsable,
+            (false, true) => ImpactCause::ChangedEntry,
             _ => return,
         };
-        let sides = [0, 1].map(|revision| {
+        let sides = Revisions::from_fn(|revision| {
             let text = if usable[revision] {
                 "usable"
             } else {
@@ -189,7 +201,7 @@ fn if_set<T>(field: &Spanned<Option<T>>) -> Option<Spanned<&T>> {
     Some(Spanned::new(field.value.as_ref()?, field.span))
 }
 
-fn compare_machine_types(machines: [&MachineType<'_>; 2]) -> Vec<ChangedProperty> {
+fn compare_machine_types(machines: Revisions<&MachineType<'_>>) -> Vec<ChangedProperty> {
     let mut properties = PropertyChanges::new(machines.map(|machine| machine.name.span));
     properties.compare_usable(machines.map(|machine| machine.usable));
     let storage = machines.map(|machine| machine.storage.as_ref());
@@ -211,7 +223,7 @@ fn compare_machine_types(machines: [&MachineType<'_>; 2]) -> Vec<ChangedProperty
     properties.changed
 }
 
-fn compare_volume_types(volumes: [&VolumeType<'_>; 2]) -> Vec<ChangedProperty> {
+fn compare_volume_types(volumes: Revisions<&VolumeType<'_>>) -> Vec<ChangedProperty> {
     let mut properties = PropertyChanges::new(volumes.map(|volume| volume.name.span));
     properties.compare_usable(volumes.map(|volume| volume.usable));
     let min_sizes = volumes.map(|volume| if_set(&volume.min_size));
@@ -223,11 +235,13 @@ fn compare_volume_types(volumes: [&VolumeType<'_>; 2]) -> Vec<ChangedProperty> {
 
 /// Reports machine types and volume types that become available or unavailable in a zone.
 fn compare_availability<'a>(
-    [old, new]: Revisions<'_, 'a>,
-    [before, after]: [&Zone<'a>; 2],
+    profiles: Revisions<&ProfileRevision<'a>>,
+    zones: Revisions<&Zone<'a>>,
     region: &'a str,
     changes: &mut Vec<Change<'a>>,
 ) {
+    let Revisions { old, new } = profiles;
+    let (before, after) = (zones.old, zones.new);
     // A type that is added or removed does not become available or unavailable.
     let lists = |zone: &Zone<'a>| {
         let (mut machines, mut volumes) = (
@@ -280,10 +294,10 @@ fn compare_availability<'a>(
         let [was, is] = texts.map(str::to_owned);
         let property = ChangedProperty {
             cause,
-            sides: [(was, locate(before)), (is, locate(after))],
+            sides: Revisions::new((was, locate(before)), (is, locate(after))),
         };
         let entry = ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name);
-        let mut change = property.into_change([old, new], entry);
+        let mut change = property.into_change(profiles, entry);
         (change.machine_types, change.volume_types) = (machine_types, volume_types);
         changes.push(change);
     }

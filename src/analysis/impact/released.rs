@@ -8,6 +8,7 @@ use super::{
 };
 use crate::analysis::forecast::ProfileEditsCache;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,9 +58,9 @@ pub fn compare_shoots<'a>(
     new: ShootRevision<'_, 'a>,
     now: Time,
 ) -> Vec<Impact<'a>> {
-    let profiles = old.profile.zip(new.profile);
-    let forecasters = profiles.map(|(old, new)| [old.forecaster(now), new.forecaster(now)]);
-    let forecasters = forecasters.as_ref().map(<[_; 2]>::each_ref);
+    let profiles = Revisions::new(old.profile, new.profile).transpose();
+    let forecasters = profiles.map(|profiles| profiles.map(|profile| profile.forecaster(now)));
+    let forecasters = forecasters.as_ref().map(Revisions::as_ref);
     to_impacts(&shoot_changes(old, new, forecasters))
 }
 

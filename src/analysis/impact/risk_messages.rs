@@ -10,6 +10,7 @@ use crate::analysis::messages::artifacts::{
 };
 use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{ExcludedTargets, MaintainedPool, PoolImage, just_after};
 use crate::gardener::shoot::RejectionCause;
 
@@ -82,7 +83,7 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             "maintenance will update {}, a variant for other hardware",
             describe_update(*update)
         ),
-        Harm::FlavorChanged(version, [old, new]) => {
+        Harm::FlavorChanged(version, Revisions { old, new }) => {
             let (old, new) = (describe_flavors(old, new), describe_flavors(new, old));
             let version = format_version(*version);
             format!("flavor changed for {version}: {old} → {new}")
@@ -149,7 +150,7 @@ fn describe_reason<'a>(
             "Gardener treats the suffix as a pre-release of an ordinary version".to_owned()
         }
         Harm::ArtifactChanged(_, old, new) => describe_replacement(old, new.as_deref()),
-        Harm::ArtifactSwapped(_, [old, new]) => describe_replacement(old, Some(new)),
+        Harm::ArtifactSwapped(_, Revisions { old, new }) => describe_replacement(old, Some(new)),
         Harm::Blocked(_)
         | Harm::Unavailable(_)
         | Harm::ImagesBlocked(_)

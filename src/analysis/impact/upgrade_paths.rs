@@ -10,6 +10,7 @@ use crate::analysis::impact::{
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{StuckOn, UpdateFailure};
 
 /// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
@@ -43,12 +44,12 @@ impl<'a> DeadEnd<'a> {
 }
 
 /// Kubernetes versions (empty means all), with the indexes of their old and new pool selectors.
-type KubernetesVersionGroup<'a> = (Vec<&'a str>, [Vec<usize>; 2]);
+type KubernetesVersionGroup<'a> = (Vec<&'a str>, Revisions<Vec<usize>>);
 
 /// Groups the Kubernetes versions of both revisions by the pools that have no upgrade path.
 fn group_kubernetes_versions<'a>(
     shared: &[&'a str],
-    sides: [Option<&DeadEnd<'a>>; 2],
+    sides: Revisions<Option<&DeadEnd<'a>>>,
 ) -> Vec<KubernetesVersionGroup<'a>> {
     let all_selectors = |dead_ends: Option<&DeadEnd<'a>>| {
         dead_ends.map_or_else(Vec::new, |dead_ends| (0..dead_ends.pools.len()).collect())
@@ -61,7 +62,7 @@ fn group_kubernetes_versions<'a>(
     {
         return vec![(Vec::new(), sides.map(all_selectors))];
     }
-    let mut parts: BTreeMap<[Vec<usize>; 2], Vec<&'a str>> = BTreeMap::new();
+    let mut parts: BTreeMap<Revisions<Vec<usize>>, Vec<&'a str>> = BTreeMap::new();
     for name in shared {
         let selectors = sides.map(|dead_end| {
             dead_end.map_or_else(Vec::new, |dead_end| dead_end.match_selectors(name))
@@ -117,8 +118,8 @@ pub(super) fn compare_upgrade_paths<'a>(
                 .filter(in_both)
                 .collect()
         };
-        for (kubernetes, [pools_before, pools]) in group_kubernetes_versions(&shared, [was, is]) {
-            let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
+        for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
+            let (types_before, types) = (machines(was, &pools.old), machines(is, &pools.new));
             let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
                 let applies = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
                 dead_end

@@ -7,13 +7,14 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use crate::analysis::landscape::pairing::ObjectKey;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Source};
 
 /// Maps a file to the file whose location is used to resolve its references.
 pub type HomeFiles = BTreeMap<FileId, FileId>;
 
 /// The old and the new objects with one name.
-type ComparedObjects<'l, 't> = [Vec<&'l DecodedObject<'t>>; 2];
+type ComparedObjects<'l, 't> = Revisions<Vec<&'l DecodedObject<'t>>>;
 
 impl<'t> Landscape<'t> {
     /// Removes the compared objects from this context and returns the homes of explicitly listed
@@ -25,7 +26,7 @@ impl<'t> Landscape<'t> {
     /// also covers the compared files or if other context objects are nearer to them.
     pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
         let mut by_key: HashMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = HashMap::new();
-        for (side, landscape) in [old, new].into_iter().enumerate() {
+        for (side, landscape) in [(Side::Old, old), (Side::New, new)] {
             for item in &landscape.items {
                 by_key.entry(item.key()).or_default()[side].push(item);
             }

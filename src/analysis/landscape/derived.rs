@@ -11,6 +11,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::ProfileReference;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::Membership;
 use crate::base::yaml::YamlDocument;
@@ -104,7 +105,7 @@ impl<'t> Landscape<'t> {
     /// Removes and returns the exported objects of this context that also have a manifest.
     pub(crate) fn take_exports(
         &mut self,
-        revisions: [&Landscape<'_>; 2],
+        revisions: Revisions<&Landscape<'_>>,
         sources: &Sources,
     ) -> Vec<DecodedObject<'t>> {
         if sources.deployment().stored_files.is_empty() {
@@ -112,7 +113,7 @@ impl<'t> Landscape<'t> {
         }
         // The revisions decide which objects have a manifest.
         self.list_other_forms();
-        let [old, new] = revisions;
+        let Revisions { old, new } = revisions;
         let instances = classify_stored_instances(old, new, sources);
         let manifests = self
             .items

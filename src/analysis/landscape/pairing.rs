@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::finding::{Finding, Subject, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 
@@ -278,22 +279,22 @@ impl<'a> AmbiguousGroup<'a> {
         }
         // Group by content to avoid comparing every pair.
         let mut numbers: HashMap<Json, usize> = HashMap::new();
-        let mut by_content: Vec<[Vec<&'a DecodedObject<'a>>; 2]> = Vec::new();
-        for (side, items) in [&self.old, &self.new].into_iter().enumerate() {
+        let mut by_content: Vec<Revisions<Vec<&'a DecodedObject<'a>>>> = Vec::new();
+        for (side, items) in [(Side::Old, &self.old), (Side::New, &self.new)] {
             for item in items {
                 let number = *numbers
                     .entry(item.document.tree.to_json(item.object.node))
                     .or_insert(by_content.len());
                 if number == by_content.len() {
-                    by_content.push(<[Vec<_>; 2]>::default());
+                    by_content.push(Revisions::default());
                 }
                 by_content[number][side].push(item);
             }
         }
         let (equal, other): (Vec<_>, Vec<_>) = by_content
             .into_iter()
-            .partition(|[old, new]| old.len() == new.len());
-        for [old, new] in equal {
+            .partition(|Revisions { old, new }| old.len() == new.len());
+        for Revisions { old, new } in equal {
             pairs.extend(old.into_iter().map(Some).zip(new.into_iter().map(Some)));
         }
         let left: HashSet<ObjectId<'a>> = other

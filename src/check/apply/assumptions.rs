@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::ApplyRequest;
 use crate::check::apply::passes::AppliedObject;
@@ -49,9 +50,11 @@ pub(super) fn assume_stored_shoots<'a>(
             let provider = store.settings.provider_rules.of(provider_type);
             let mut overlay = stored.overlay_copy();
             let mut new_findings = Vec::new();
-            for (dependency, span) in
-                assume_stored_values(&mut overlay, [old.cursor(), new.cursor()], provider)
-            {
+            for (dependency, span) in assume_stored_values(
+                &mut overlay,
+                Revisions::new(old.cursor(), new.cursor()),
+                provider,
+            ) {
                 match dependency {
                     StoredDependency::AdoptedValue(field)
                         if matches!(field.populator, Populator::SeedRange(_))
@@ -61,7 +64,8 @@ pub(super) fn assume_stored_shoots<'a>(
                         assumed_default::report(new, field, *range, &mut new_findings);
                     }
                     StoredDependency::AdoptedValue(field)
-                        if field.contradicts_default([old.cursor(), new.cursor()]) =>
+                        if field
+                            .contradicts_default(Revisions::new(old.cursor(), new.cursor())) =>
                     {
                         populated_field::report_replacement(new, field, &mut new_findings);
                     }

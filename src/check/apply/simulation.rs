@@ -174,7 +174,7 @@ pub(super) fn simulate<'a>(
         possible_users,
     } = assumptions::apply_without_guessing(&mut before, &requests);
     if is_merging {
-        explain_results(&mut objects, [&before, &after], is_existing, &mut findings);
+        explain_results(&mut objects, &before, &after, is_existing, &mut findings);
         assumptions::add_findings(&mut objects, assumed);
         for object in objects
             .iter_mut()
@@ -210,7 +210,8 @@ pub(super) fn simulate<'a>(
 /// Adds the advice on order and rejections, and the effects of the requests that follow an apply.
 fn explain_results<'a>(
     objects: &mut [AppliedObject<'a>],
-    [before, after]: [&Store<'a>; 2],
+    before: &Store<'a>,
+    after: &Store<'a>,
     is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
     findings: &mut Vec<Finding>,
 ) {

@@ -10,6 +10,7 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::check::neighbors::{NeighborScope, check_neighbors};
 
@@ -89,7 +90,7 @@ impl<'a> LintRequest<'a> {
         let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
         let exports = manifests
             .context
-            .take_exports([&manifests.input; 2], sources);
+            .take_exports(Revisions::both(&manifests.input), sources);
         match known {
             Some(known) => manifests.context.keep_only(&known.context),
             // An update replaces any copy of the same object in the context.

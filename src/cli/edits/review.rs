@@ -4,7 +4,7 @@ use super::{EditCommand, PendingEdits, ReportFormat, landscape_policy};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::host::{Exit, Io};
-use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest};
+use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::edit_review::{ACCEPT_HELP, EditReview};
 use crate::output::{Document, TerminalOptions};
@@ -90,14 +90,15 @@ impl EditCommand {
             policy: landscape_policy(loaded),
             may_need_server_side: self.may_need_server_side,
         };
-        edited.review(request, |assessment| {
-            EditReview::new(
-                assessment,
-                &edited.sources,
-                &self.purpose,
-                loaded.is_partial,
-            )
-        })
+        let mut storage = ReviewStorage::default();
+        let (assessment, obstacle) = edited.review(request, &mut storage);
+        let review = EditReview::new(
+            &assessment,
+            &edited.sources,
+            &self.purpose,
+            loaded.is_partial,
+        );
+        (review, obstacle)
     }
 
     /// Renders the review as the last part of a report on stdout.

@@ -2,6 +2,7 @@
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
@@ -75,7 +76,10 @@ impl PopulatedField {
 
     /// Whether the value that `new` sets differs from any that `old` can have been given. Without
     /// DNS settings, a scheduled Shoot has a default domain, which starts with its name.
-    pub(crate) fn contradicts_default(&self, [old, new]: [Cursor<'_>; 2]) -> bool {
+    pub(crate) fn contradicts_default(
+        &self,
+        Revisions { old, new }: Revisions<Cursor<'_>>,
+    ) -> bool {
         let name = *field_at(new, "metadata.name").string();
         self.populator == Populator::DefaultDomain
             && !field_at(old, "spec.dns").is_set()
@@ -137,7 +141,7 @@ pub(crate) enum StoredDependency {
 /// `provider` names the extension whose webhooks run.
 pub(crate) fn assume_stored_values(
     stored: &mut FieldOverlay,
-    [old, new]: [Cursor<'_>; 2],
+    Revisions { old, new }: Revisions<Cursor<'_>>,
     provider: Option<&str>,
 ) -> Vec<(StoredDependency, Span)> {
     let mut dependencies = Vec::new();
@@ -174,15 +178,15 @@ pub(crate) fn assume_stored_values(
         }
     }
     if provider == Some("aws") {
-        assume_aws_defaults(stored, [old, new]);
+        assume_aws_defaults(stored, Revisions::new(old, new));
     }
-    dependencies.extend(find_rotation_step([old, new]));
+    dependencies.extend(find_rotation_step(Revisions::new(old, new)));
     dependencies
 }
 
 /// Records what the AWS webhook writes into the provider configs. A value matters only if a
 /// manifest has the enclosing map, because kubectl then merges the two.
-fn assume_aws_defaults(stored: &mut FieldOverlay, [old, new]: [Cursor<'_>; 2]) {
+fn assume_aws_defaults(stored: &mut FieldOverlay, Revisions { old, new }: Revisions<Cursor<'_>>) {
     let has_overlay = *field_at(old, OVERLAY).field("enabled").boolean() == Some(true);
     let defaults = [
         (OVERLAY, "enabled", Some(false)),
@@ -209,7 +213,9 @@ fn assume_aws_defaults(stored: &mut FieldOverlay, [old, new]: [Cursor<'_>; 2]) {
 }
 
 /// Finds an operation that continues a rotation, or that starts one with every apply.
-fn find_rotation_step([old, new]: [Cursor<'_>; 2]) -> Option<(StoredDependency, Span)> {
+fn find_rotation_step(
+    Revisions { old, new }: Revisions<Cursor<'_>>,
+) -> Option<(StoredDependency, Span)> {
     let keys = [
         "gardener.cloud/operation",
         "maintenance.gardener.cloud/operation",

@@ -7,6 +7,7 @@ use super::state::{FAULT_DOMAINS, PoolView};
 use super::triggers::{PoolPair, Section, TRIGGERS, Trigger};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::apply::field_at;
 
@@ -64,19 +65,24 @@ impl<'a> CauseCollector<'_, 'a> {
             ),
         };
         let (field, written) = kubernetes(new);
-        let versions = [old.state.kubernetes, new.state.kubernetes];
-        if versions[0] != versions[1] {
-            let effect = kubernetes_effect(versions[0], versions[1]);
-            self.add_version(effect, field, [kubernetes(old).1, written], versions);
+        let versions = Revisions::new(old.state.kubernetes, new.state.kubernetes);
+        if versions.is_changed() {
+            let effect = kubernetes_effect(versions.old, versions.new);
+            self.add_version(
+                effect,
+                field,
+                Revisions::new(kubernetes(old).1, written),
+                versions,
+            );
         }
-        let image = |path: &str| [old, new].map(|pool| field_at(pool.worker, path));
-        let names = [old.state.image_name, new.state.image_name];
-        if names[0] != names[1] && !new.state.is_in_place() {
+        let image = |path: &str| Revisions::new(old, new).map(|pool| field_at(pool.worker, path));
+        let names = Revisions::new(old.state.image_name, new.state.image_name);
+        if names.is_changed() && !new.state.is_in_place() {
             let field = "machine.image.name";
             self.add_version(NodeEffect::Replace, field, image(field), names);
         }
-        let versions = [old.state.image_version, new.state.image_version];
-        if versions[0] != versions[1] {
+        let versions = Revisions::new(old.state.image_version, new.state.image_version);
+        if versions.is_changed() {
             let field = "machine.image.version";
             self.add_version(NodeEffect::Update, field, image(field), versions);
         }
@@ -86,23 +92,24 @@ impl<'a> CauseCollector<'_, 'a> {
         &mut self,
         effect: NodeEffect,
         field: &str,
-        written: [Cursor<'_>; 2],
-        [before, after]: [&str; 2],
+        written: Revisions<Cursor<'_>>,
+        versions: Revisions<&str>,
     ) {
+        let (before, after) = (versions.old, versions.new);
         let PoolPair { old, new, .. } = self.pair;
         let lacks_profile = old.shoot.profile.is_none() || new.shoot.profile.is_none();
         let completes = |short: &str, full: &str| {
             let rest = full.strip_prefix(short);
             short.is_empty() || lacks_profile && rest.is_some_and(|rest| rest.starts_with('.'))
         };
-        let text = *written[1].string();
+        let text = *written.new.string();
         let (effect, kind) = if completes(before, after) || completes(after, before) {
             let effect = match effect {
                 NodeEffect::RestartKubelet => effect,
                 _ => NodeEffect::Unknown,
             };
             (effect, CauseKind::UnresolvedVersion)
-        } else if !text.is_empty() && text == *written[0].string() && text != after {
+        } else if !text.is_empty() && text == *written.old.string() && text != after {
             let [written, before, after] = [text, before, after].map(str::to_owned);
             let kind = CauseKind::Resolved {
                 written,
@@ -114,7 +121,7 @@ impl<'a> CauseCollector<'_, 'a> {
             let [before, after] = [before, after].map(|text| Some(text.to_owned()));
             (effect, CauseKind::Value { before, after })
         };
-        self.add(effect, field, written[1], kind);
+        self.add(effect, field, written.new, kind);
     }
 
     pub(crate) fn compare_triggers(&mut self) {
@@ -136,11 +143,16 @@ impl<'a> CauseCollector<'_, 'a> {
             if !old.is_set() && !new.is_set() && !switches_kubelet {
                 continue;
             }
-            let values = [
+            let values = Revisions::new(
                 (trigger.value)(old, &pair.old),
                 (trigger.value)(new, &pair.new),
-            ];
-            self.compare_values(trigger, trigger.path, [old, new], values.each_ref());
+            );
+            self.compare_values(
+                trigger,
+                trigger.path,
+                Revisions::new(old, new),
+                values.as_ref(),
+            );
         }
     }
 
@@ -149,19 +161,20 @@ impl<'a> CauseCollector<'_, 'a> {
         &mut self,
         trigger: &Trigger,
         path: &str,
-        fields: [Cursor<'_>; 2],
-        values: [&Json; 2],
+        fields: Revisions<Cursor<'_>>,
+        values: Revisions<&Json>,
     ) {
-        if values[0] == values[1] {
+        if !values.is_changed() {
             return;
         }
         let maps = values.iter().filter_map(|value| value.as_object());
         let mut keys: Vec<&String> = maps.flat_map(|map| map.keys()).collect();
         keys.sort_unstable();
         keys.dedup();
-        keys.retain(|key| values[0][key] != values[1][key]);
+        keys.retain(|key| values.old[key] != values.new[key]);
         // A provider config that appears or disappears differs in its header too.
-        let is_whole = values.contains(&&Json::Null) && keys.iter().any(|key| *key == "kind");
+        let is_whole =
+            values.iter().any(|value| value.is_null()) && keys.iter().any(|key| *key == "kind");
         if keys.is_empty() || is_whole {
             return self.add_difference(trigger, path, fields, values);
         }
@@ -179,8 +192,8 @@ impl<'a> CauseCollector<'_, 'a> {
         &mut self,
         trigger: &Trigger,
         path: &str,
-        fields: [Cursor<'_>; 2],
-        values: [&Json; 2],
+        fields: Revisions<Cursor<'_>>,
+        values: Revisions<&Json>,
     ) {
         let PoolPair { old, new, .. } = self.pair;
         let prefix = match trigger.section {
@@ -191,7 +204,7 @@ impl<'a> CauseCollector<'_, 'a> {
         };
         let switches_section =
             trigger.section == Section::Kubelet && old.has_own_kubelet() != new.has_own_kubelet();
-        if switches_section && !(new.has_own_kubelet() && fields[1].is_set()) {
+        if switches_section && !(new.has_own_kubelet() && fields.new.is_set()) {
             let section = field_at(new.worker, "kubernetes.kubelet");
             let setting = path.split('.').next().unwrap_or(path);
             let (path, kind) = match new.has_own_kubelet() {
@@ -203,7 +216,7 @@ impl<'a> CauseCollector<'_, 'a> {
             return self.add(trigger.effect, &field, section, kind);
         }
         let kind = describe_difference(fields, values);
-        self.add(trigger.effect, &format!("{prefix}{path}"), fields[1], kind);
+        self.add(trigger.effect, &format!("{prefix}{path}"), fields.new, kind);
     }
 
     pub(crate) fn compare_sizes(&mut self) {
@@ -220,12 +233,14 @@ impl<'a> CauseCollector<'_, 'a> {
         }
         let (before, after) = (old.state.size, new.state.size);
         for (field, counts) in [
-            ("minimum", [before.minimum, after.minimum]),
-            ("maximum", [before.maximum, after.maximum]),
+            ("minimum", Revisions::new(before.minimum, after.minimum)),
+            ("maximum", Revisions::new(before.maximum, after.maximum)),
         ] {
-            if counts[0] != counts[1] {
-                let [before, after] = counts.map(|count| Some(count.to_string()));
-                let kind = CauseKind::Value { before, after };
+            if counts.is_changed() {
+                let kind = CauseKind::Value {
+                    before: Some(counts.old.to_string()),
+                    after: Some(counts.new.to_string()),
+                };
                 self.add(NodeEffect::Resize, field, new.worker.field(field), kind);
             }
         }
@@ -269,7 +284,7 @@ impl<'a> CauseCollector<'_, 'a> {
         let is_zoned = new.shoot.spec("provider.infrastructureConfig.zoned");
         if self.pair.provider == "azure" && *is_zoned.boolean() != Some(true) {
             let region = *new.shoot.spec("region").string();
-            let counts = [before, after].map(|profile| profile.fault_domains(region));
+            let counts = Revisions::new(before, after).map(|profile| profile.fault_domains(region));
             let effect = if counts.iter().all(|(_, count)| count.is_set()) {
                 NodeEffect::Replace
             } else {
@@ -278,14 +293,24 @@ impl<'a> CauseCollector<'_, 'a> {
             changes.push((effect, FAULT_DOMAINS, counts));
         }
         let bundles = before.ca_bundles().into_iter().zip(after.ca_bundles());
-        changes.extend(bundles.map(|pair| (NodeEffect::RestartKubelet, "caBundle", pair.into())));
-        for (effect, field, [(_, before), (file, after)]) in changes {
+        changes.extend(bundles.map(|(old, new)| {
+            (
+                NodeEffect::RestartKubelet,
+                "caBundle",
+                Revisions { old, new },
+            )
+        }));
+        for (effect, field, values) in changes {
+            let ((_, before), (file, after)) = (values.old, values.new);
             if *before.optional_string() == *after.optional_string() {
                 continue;
             }
             self.causes.push(NodeCause {
                 effect,
-                kind: describe_difference([before, after], [&Json::Null; 2]),
+                kind: describe_difference(
+                    Revisions::new(before, after),
+                    Revisions::both(&Json::Null),
+                ),
                 field: format!("spec.{field}"),
                 place: Place {
                     file,
@@ -299,25 +324,27 @@ impl<'a> CauseCollector<'_, 'a> {
 }
 
 /// Quotes scalars as they are written, or else as they are defaulted.
-fn describe_difference(fields: [Cursor<'_>; 2], values: [&Json; 2]) -> CauseKind {
-    let [before, after] =
-        [0, 1].map(
-            |side| match (*fields[side].optional_string(), values[side]) {
-                (Some(text), _) => Some(text.to_owned()),
-                (None, Json::String(text)) => Some(text.clone()),
-                (None, value @ (Json::Bool(_) | Json::Number(_))) => Some(value.to_string()),
-                (None, _) => None,
-            },
-        );
+fn describe_difference(fields: Revisions<Cursor<'_>>, values: Revisions<&Json>) -> CauseKind {
+    let Revisions {
+        old: before,
+        new: after,
+    } = Revisions::from_fn(
+        |side| match (*fields[side].optional_string(), values[side]) {
+            (Some(text), _) => Some(text.to_owned()),
+            (None, Json::String(text)) => Some(text.clone()),
+            (None, value @ (Json::Bool(_) | Json::Number(_))) => Some(value.to_string()),
+            (None, _) => None,
+        },
+    );
     let mut texts = before.iter().chain(&after).peekable();
     if texts.peek().is_some()
         && texts.all(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains('\n'))
     {
         return CauseKind::Value { before, after };
     }
-    match fields.map(Cursor::is_set) {
-        [false, true] => CauseKind::Added,
-        [true, false] => CauseKind::Removed,
+    match (fields.old.is_set(), fields.new.is_set()) {
+        (false, true) => CauseKind::Added,
+        (true, false) => CauseKind::Removed,
         _ => CauseKind::Modified,
     }
 }

@@ -1,6 +1,7 @@
 //! What happens to one worker pool, and why.
 
 use super::range::NodeRange;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 
 /// What happens to the existing nodes of a pool. Zones can shrink independently of it.
@@ -157,11 +158,11 @@ impl PoolChange {
     }
 
     /// The size of the whole pool before and after the change.
-    pub(crate) fn sizes(&self) -> [NodeRange; 2] {
-        [
-            self.zones.iter().filter_map(|zone| zone.before).sum(),
-            self.zones.iter().filter_map(|zone| zone.after).sum(),
-        ]
+    pub(crate) fn sizes(&self) -> Revisions<NodeRange> {
+        Revisions {
+            old: self.zones.iter().filter_map(|zone| zone.before).sum(),
+            new: self.zones.iter().filter_map(|zone| zone.after).sum(),
+        }
     }
 
     /// The causes of the action.

@@ -26,7 +26,7 @@ use crate::check::lint::introduced_errors;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::diff::Diff;
 pub use crate::ops::editing::EditInputs;
-use crate::ops::editing::{EditError, EditedFiles, find_version};
+use crate::ops::editing::{AssessmentStorage, EditError, EditedFiles, find_version};
 pub use crate::ops::retire::EditErrorMessage;
 
 use artifact_matching::{MatchedArtifacts, match_artifacts};
@@ -253,33 +253,31 @@ pub(crate) fn add_version<T>(
         completed_text: copier.edit_text(&known_references).ok_or_else(uneditable)?,
     };
     let span = version.version.span;
-    Ok(
-        edited.assess(inputs.inputs, options.policy, settings, |assessment| {
-            let addition = Addition {
-                sources: &edited.sources,
-                profile: item,
-                entry,
-                like,
-                text: &text,
-                place: Place { file, span },
-                classification: version.classification_at(now).as_str(),
-                left_out: &copier.lifecycle_changes,
-                artifacts: &blanks,
-                are_reported,
-                is_part_unknown: copier.is_provider_unsupported(),
-                winners: &flavors::group_by_selected_flavor(
-                    new_item,
-                    new_snapshot.parents(),
-                    entry,
-                    &edited.sources,
-                ),
-                errors: &edited.describe_errors(&errors),
-                preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
-                diff: &assessment.comparison.diff,
-            };
-            report(&addition, related, assessment)
-        }),
-    )
+    let mut storage = AssessmentStorage::default();
+    let assessment = edited.assess(inputs.inputs, options.policy, settings, &mut storage);
+    let addition = Addition {
+        sources: &edited.sources,
+        profile: item,
+        entry,
+        like,
+        text: &text,
+        place: Place { file, span },
+        classification: version.classification_at(now).as_str(),
+        left_out: &copier.lifecycle_changes,
+        artifacts: &blanks,
+        are_reported,
+        is_part_unknown: copier.is_provider_unsupported(),
+        winners: &flavors::group_by_selected_flavor(
+            new_item,
+            new_snapshot.parents(),
+            entry,
+            &edited.sources,
+        ),
+        errors: &edited.describe_errors(&errors),
+        preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
+        diff: &assessment.comparison.diff,
+    };
+    Ok(report(&addition, related, &assessment))
 }
 
 /// Returns the value for each image reference, from `table` or else blank, and notes on the table.

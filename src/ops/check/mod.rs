@@ -21,7 +21,9 @@ use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
 use crate::ops::assessment::{Assessment, Category, LandscapePolicy};
-use crate::ops::diff::{Comparison, DryRunResult, Revisions, ServerDryRun, compare_with_base};
+use crate::ops::diff::{
+    Comparison, ComparisonStorage, DryRunResult, ParsedRevisions, ServerDryRun, compare_with_base,
+};
 
 pub(crate) use new_findings::LintComparison;
 pub(crate) use unread_neighbors::UnreadFile;
@@ -90,13 +92,20 @@ impl ChangeFindings {
     }
 }
 
-/// Lints and compares the revisions, and passes the results to `report`.
+/// Owns what the comparison of one check borrows.
+#[derive(Default)]
+pub(crate) struct CheckStorage<'a> {
+    settings: Option<Settings>,
+    comparison: ComparisonStorage<'a>,
+}
+
+/// Lints and compares the revisions.
 ///
 /// Unchanged files are parsed once. They are linted against the base only if they have an error.
-pub(crate) fn check_change<T>(
-    request: CheckRequest<'_>,
-    report: impl FnOnce(&Comparison<'_>, ChangeFindings) -> T,
-) -> T {
+pub(crate) fn check_change<'a>(
+    request: CheckRequest<'a>,
+    storage: &'a mut CheckStorage<'a>,
+) -> (Comparison<'a>, ChangeFindings) {
     let CheckRequest {
         sources, settings, ..
     } = request;
@@ -104,20 +113,7 @@ pub(crate) fn check_change<T>(
         parse_files(sources, request.new),
         parse_files(sources, request.context),
     );
-    let in_base: HashSet<FileId> = request.old.iter().map(|input| input.file).collect();
-    // An unreadable file stays on both sides, where `diff` recognizes it as an existing problem.
-    let is_readable = |file: &ParsedFile<'_>| {
-        file.template.is_none()
-            && file
-                .documents
-                .iter()
-                .all(|document| document.problems.is_empty())
-    };
-    let shared: HashSet<FileId> = new
-        .iter()
-        .filter(|file| in_base.contains(&file.file) && is_readable(file))
-        .map(|file| file.file)
-        .collect();
+    let shared = find_shared_files(request.old, &new);
     let old: Vec<InputFile> = request
         .old
         .iter()
@@ -189,7 +185,7 @@ pub(crate) fn check_change<T>(
     comparison.add_new(upgrade, request.deny);
 
     context.extend(unchanged);
-    let revisions = Revisions {
+    let revisions = ParsedRevisions {
         sources,
         old,
         new: changed,
@@ -198,31 +194,47 @@ pub(crate) fn check_change<T>(
         asked: None,
     };
     // Suppressing a finding does not make the API server accept the object.
-    let unsuppressed = Settings {
+    let unsuppressed = storage.settings.insert(Settings {
         choice: RuleSelection::default(),
         level: Severity::Note,
         silences: false,
         baseline: None,
         ..settings.clone()
-    };
-    compare_with_base(
+    });
+    let (compared, existing) = compare_with_base(
         revisions,
-        &unsuppressed,
+        unsuppressed,
         request.dry_run,
-        |compared, existing| {
-            comparison.account_for_operations(request, &compared.diff, &known_projects);
-            comparison.reconcile(compared, existing, sources);
-            let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
-            comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());
-            let findings = ChangeFindings {
-                unread_files,
-                dry_run,
-                lint: comparison,
-                neighbor_edits,
-            };
-            report(compared, findings)
-        },
-    )
+        &mut storage.comparison,
+    );
+    comparison.account_for_operations(request, &compared.diff, &known_projects);
+    comparison.reconcile(&compared, existing, sources);
+    let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
+    comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());
+    let findings = ChangeFindings {
+        unread_files,
+        dry_run,
+        lint: comparison,
+        neighbor_edits,
+    };
+    (compared, findings)
+}
+
+/// Returns the files that are the same in both revisions. An unreadable one is not among them, so
+/// that `diff` finds it on both sides and recognizes it as an existing problem.
+fn find_shared_files(old: &[InputFile], new: &[ParsedFile<'_>]) -> HashSet<FileId> {
+    let in_base: HashSet<FileId> = old.iter().map(|input| input.file).collect();
+    let is_readable = |file: &ParsedFile<'_>| {
+        file.template.is_none()
+            && file
+                .documents
+                .iter()
+                .all(|document| document.problems.is_empty())
+    };
+    new.iter()
+        .filter(|file| in_base.contains(&file.file) && is_readable(file))
+        .map(|file| file.file)
+        .collect()
 }
 
 /// Removes and returns the findings that a change of `gardener-version` causes, in any file.

@@ -1,11 +1,38 @@
-//! Describes changes to the configuration file.
+//! Describes changes to the files that configure the check.
+
+use std::path::Path;
 
 use serde_json::{Map, Value};
 
+use crate::base::revisions::Revisions;
 use crate::base::yaml;
+use crate::ops::changed_files::PolicyChange;
+
+/// What a change does to the files that configure the check.
+pub(crate) struct PolicyEdits<'a> {
+    pub config_name: &'a str,
+    /// The text of the configuration file, if the revisions are compared.
+    pub config: Option<Revisions<&'a str>>,
+    /// The baseline file, if it changed.
+    pub baseline: Option<&'a Path>,
+    pub exports: Vec<PolicyChange>,
+}
+
+pub(crate) fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
+    let settings = edits.config.into_iter().flat_map(describe_config_changes);
+    let settings = settings.map(|description| PolicyChange {
+        file: edits.config_name.to_owned(),
+        description,
+    });
+    let baseline = edits.baseline.map(|path| PolicyChange {
+        file: path.to_string_lossy().into_owned(),
+        description: "the baseline of accepted findings changed".to_owned(),
+    });
+    settings.chain(baseline).chain(edits.exports).collect()
+}
 
 /// Describes how two revisions of the configuration file differ. Every setting can weaken the check.
-pub(crate) fn describe_config_changes(old: &str, new: &str) -> Vec<String> {
+fn describe_config_changes(Revisions { old, new }: Revisions<&str>) -> Vec<String> {
     let parse = |text| {
         let documents = yaml::read(text);
         documents

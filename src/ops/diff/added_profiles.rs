@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::merge_key;
@@ -74,7 +75,7 @@ impl ExtensionFinder<'_> {
                     file: self.file,
                     span: own.at(),
                 },
-                values: [inherited, own].map(|value| {
+                values: Revisions::new(inherited, own).map(|value| {
                     let node = value.node().filter(|_| value.is_set())?;
                     Some(value.tree().to_json(node))
                 }),

@@ -8,6 +8,7 @@ use crate::analysis::uses::in_use::RemovedVersions;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::apply::field_at;
 use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
 use crate::ops::diff::DeletionOutcome;
@@ -83,7 +84,7 @@ fn is_kept_by_deployer(manifest: &DecodedObject<'_>) -> bool {
 pub(super) fn find_remaining_users<'a>(
     removed: impl Iterator<Item = &'a DecodedObject<'a>>,
     exports: &'a [DecodedObject<'a>],
-    [old, new]: &[Snapshot<'a>; 2],
+    Revisions { old, new }: &Revisions<Snapshot<'a>>,
     now: Time,
 ) -> Vec<UndeletedShoot<'a>> {
     let mut shoots = find_undeleted_shoots(removed, exports);

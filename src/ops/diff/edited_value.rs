@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 
 /// A changed value.
@@ -14,7 +15,7 @@ pub(crate) struct FieldEdit {
     /// The value in the new revision, or the key that enclosed a removed one.
     pub place: Place,
     /// The old and the new value. `None` if it is not set.
-    pub values: [Option<Value>; 2],
+    pub values: Revisions<Option<Value>>,
     /// Whether cpcap does not know the field, so that nothing explains its effect.
     pub is_unknown_field: bool,
 }
@@ -29,7 +30,11 @@ impl FieldEdit {
 
     /// Whether only the order of a list changes.
     pub(crate) fn is_reordering(&self) -> bool {
-        let [Some(Value::Array(old)), Some(Value::Array(new))] = &self.values else {
+        let Revisions {
+            old: Some(Value::Array(old)),
+            new: Some(Value::Array(new)),
+        } = &self.values
+        else {
             return false;
         };
         let sort = |items: &[Value]| {

@@ -8,6 +8,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::ops::diff::{FieldEdit, ObjectDetails};
@@ -119,7 +120,7 @@ const AUTHORED_FIELDS: [&str; 5] = [
 /// Shoot, or of a profile if its new effective `profile` is given.
 pub(super) fn add_field_edits(
     details: &mut ObjectDetails<'_>,
-    items: [&DecodedObject<'_>; 2],
+    items: Revisions<&DecodedObject<'_>>,
     profile: Option<&EffectiveProfile<'_>>,
 ) {
     let table = profile.map_or(SHOOT_FIELDS, |_| PROFILE_FIELDS);
@@ -130,7 +131,7 @@ pub(super) fn add_field_edits(
     let mut finder = FieldFinder {
         described,
         listed: table.listed,
-        file: items[1].file,
+        file: items.new.file,
         fields: Vec::new(),
     };
     let roots = AUTHORED_FIELDS.map(|path| {
@@ -171,7 +172,8 @@ pub(super) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>)
         fields: Vec::new(),
     };
     for path in AUTHORED_FIELDS {
-        let values = [old, new].map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        let values =
+            Revisions::new(old, new).map(|item| path.split('.').fold(item.cursor(), Cursor::field));
         finder.find_values(values, path, path);
     }
     finder.fields
@@ -194,18 +196,18 @@ impl FieldFinder {
     }
 
     /// A pool's first `sysctls` replace those of `workersSettings` as a whole, so it loses the others.
-    fn find_shadowed_sysctls(&mut self, items: [&DecodedObject<'_>; 2]) {
+    fn find_shadowed_sysctls(&mut self, items: Revisions<&DecodedObject<'_>>) {
         let providers = items.map(|item| item.cursor().field("spec").field("provider"));
-        let shared = providers[0].field("workersSettings").field("sysctls");
+        let shared = providers.old.field("workersSettings").field("sysctls");
         for (name, pools) in pair_entries(providers.map(|provider| provider.field("workers"))) {
-            let [old, new] = pools.map(|pool| pool.field("sysctls"));
-            if !pools[0].is_set() || old.is_set() || new.map(|_, _| ()).is_empty() {
+            let Revisions { old, new } = pools.map(|pool| pool.field("sysctls"));
+            if !pools.old.is_set() || old.is_set() || new.map(|_, _| ()).is_empty() {
                 continue;
             }
-            for (key, values) in pair_fields([shared, new]) {
-                if !values[1].is_set() && values[0].is_set() {
+            for (key, values) in pair_fields(Revisions::new(shared, new)) {
+                if !values.new.is_set() && values.old.is_set() {
                     let path = format!("spec.provider.workers[{name}].sysctls.{key}");
-                    let values = [values[0], new.field(key)];
+                    let values = Revisions::new(values.old, new.field(key));
                     self.add(values, "spec.provider.workers[].sysctls", path);
                 }
             }
@@ -213,11 +215,11 @@ impl FieldFinder {
     }
 
     /// Marks the edits of fields that cpcap does not know, and adds those in described sections.
-    fn mark_unknown_fields(&mut self, items: [&DecodedObject<'_>; 2]) {
+    fn mark_unknown_fields(&mut self, items: Revisions<&DecodedObject<'_>>) {
         let mut edits: BTreeMap<String, FieldEdit> = BTreeMap::new();
         let known = std::mem::take(&mut self.fields);
-        for (side, item) in items.into_iter().enumerate() {
-            for (field, _) in item.unchecked_fields(Preview::default()) {
+        for side in Side::BOTH {
+            for (field, _) in items[side].unchecked_fields(Preview::default()) {
                 let roots = items.map(DecodedObject::cursor);
                 if field.path.after(["spec"]).is_some()
                     && let Some((values, path)) = pair_values(roots, side, &field.path)
@@ -249,8 +251,8 @@ impl FieldFinder {
     }
 
     /// Descends through the fields that the table divides. `pattern` is `path` without names.
-    fn find_sections(&mut self, values: [Cursor<'_>; 2], pattern: &str, path: &str) {
-        if self.described.contains(&pattern) || values[0].same_as(values[1]) {
+    fn find_sections(&mut self, values: Revisions<Cursor<'_>>, pattern: &str, path: &str) {
+        if self.described.contains(&pattern) || values.old.same_as(values.new) {
             return;
         }
         let continues_with = |separator: char| {
@@ -276,8 +278,8 @@ impl FieldFinder {
     }
 
     /// Adds the innermost values that differ.
-    fn find_values(&mut self, values: [Cursor<'_>; 2], section: &str, path: &str) {
-        let [old, new] = values;
+    fn find_values(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: &str) {
+        let Revisions { old, new } = values;
         if old.same_as(new) {
             return;
         }
@@ -307,14 +309,14 @@ impl FieldFinder {
         }
     }
 
-    fn add(&mut self, values: [Cursor<'_>; 2], section: &str, path: String) {
+    fn add(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: String) {
         self.fields.push(FieldEdit {
             is_unknown_field: false,
             section: section.to_owned(),
             path,
             place: Place {
                 file: self.file,
-                span: values[1].at(),
+                span: values.new.at(),
             },
             values: values.map(|value| {
                 let node = value.node().filter(|_| value.is_set())?;
@@ -327,10 +329,10 @@ impl FieldFinder {
 /// Follows a path of the revision `side` in both, and names list entries as in a report. Returns
 /// `None` within an added or removed entry.
 fn pair_values<'t>(
-    mut values: [Cursor<'t>; 2],
-    side: usize,
+    mut values: Revisions<Cursor<'t>>,
+    side: Side,
     path: &FieldPath,
-) -> Option<([Cursor<'t>; 2], String)> {
+) -> Option<(Revisions<Cursor<'t>>, String)> {
     let mut label = String::new();
     for step in path.steps() {
         match step {
@@ -348,7 +350,7 @@ fn pair_values<'t>(
                     name = index.to_string();
                     lists.map(|list| list.get(*index).copied())
                 };
-                values = [entries[0]?, entries[1]?];
+                values = entries.transpose()?;
                 label = format!("{label}[{name}]");
             }
         }
@@ -362,10 +364,10 @@ fn absent_value(parent: Cursor<'_>) -> Cursor<'_> {
 }
 
 /// Pairs the fields of two maps, in alphabetical order.
-fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+fn pair_fields<'t>(maps: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
     let (mut fields, neither) = (BTreeMap::new(), maps.map(absent_value));
-    for (side, map) in maps.into_iter().enumerate() {
-        for (name, value) in map.map(|name, value| (*name, value)).value {
+    for side in Side::BOTH {
+        for (name, value) in maps[side].map(|name, value| (*name, value)).value {
             fields.entry(name).or_insert(neither)[side] = value;
         }
     }
@@ -373,10 +375,10 @@ fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> 
 }
 
 /// Pairs the entries of two lists by name.
-fn pair_entries<'t>(lists: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+fn pair_entries<'t>(lists: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
     let (mut entries, neither) = (BTreeMap::new(), lists.map(absent_value));
-    for (side, list) in lists.into_iter().enumerate() {
-        for entry in list.list(|entry| entry).value {
+    for side in Side::BOTH {
+        for entry in lists[side].list(|entry| entry).value {
             entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;
         }
     }

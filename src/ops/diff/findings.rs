@@ -7,6 +7,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::check::apply::{
     MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate_changes,
@@ -20,7 +21,7 @@ use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::repeated_errors::{
     drop_follow_up_errors, fold_repeated_errors, merge_drift_warnings,
 };
-use crate::ops::diff::stored_shoots::select_shoots;
+use crate::ops::diff::stored_shoots::{SimulatedShoots, select_shoots};
 
 /// What a comparison is responsible for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,8 +37,8 @@ pub(super) struct ApplyPrediction<'a> {
     pub findings: Vec<Finding>,
     /// The findings that the change has no part in.
     pub existing: Vec<Finding>,
-    /// The stored and the merged Shoots, for impact analysis.
-    pub shoots: [MaterializedObjects<'a>; 2],
+    /// The Shoots for impact analysis.
+    pub shoots: SimulatedShoots<MaterializedObjects<'a>>,
 }
 
 /// Lists the objects for the simulated API server. The ID of a paired object is its index in `pairs`.
@@ -62,7 +63,8 @@ pub(super) fn list_changes<'a>(
 pub(super) fn predict_apply<'a>(
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    [old, new, context]: [&'a Landscape<'a>; 3],
+    Revisions { old, new }: Revisions<&'a Landscape<'a>>,
+    context: &'a Landscape<'a>,
     sources: &'a Sources,
     settings: &'a Settings,
     extent: ComparisonExtent,
@@ -73,7 +75,13 @@ pub(super) fn predict_apply<'a>(
         ComparisonExtent::Deployment => simulate_changes(store, changes, exports, is_incomplete),
         ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),
     };
-    let mut findings = collect_findings(&mut simulation, [old, new, context], sources, settings);
+    let mut findings = collect_findings(
+        &mut simulation,
+        Revisions { old, new },
+        context,
+        sources,
+        settings,
+    );
     let mut existing = std::mem::take(&mut simulation.existing);
     if extent == ComparisonExtent::Change {
         merge_drift_warnings(&mut findings);
@@ -104,14 +112,18 @@ pub(super) fn predict_apply<'a>(
     ApplyPrediction {
         findings,
         existing,
-        shoots: [simulation.stored(&shoots), simulation.merged(&shoots)],
+        shoots: SimulatedShoots {
+            stored: simulation.stored(&shoots),
+            merged: simulation.merged(&shoots),
+        },
     }
 }
 
 /// Takes the findings out of a simulation, and adds the decoding errors of the applied documents.
 fn collect_findings<'a>(
     simulation: &mut Simulation<'a>,
-    [old, new, context]: [&'a Landscape<'a>; 3],
+    Revisions { old, new }: Revisions<&'a Landscape<'a>>,
+    context: &'a Landscape<'a>,
     sources: &Sources,
     settings: &Settings,
 ) -> Vec<Finding> {

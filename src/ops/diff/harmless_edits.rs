@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::revisions::Revisions;
 use crate::ops::diff::FieldEdit;
 
 /// The domains of the annotations that Gardener, its extensions or a deployer act on.
@@ -44,7 +45,7 @@ const HARMLESS_FIELDS: [&str; 3] = [
 
 /// Whether the effect of an edit is known. `has_profile` says whether maintenance can be forecast.
 pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
-    let [old, new] = &edit.values;
+    let Revisions { old, new } = &edit.values;
     match edit.path.strip_prefix("metadata.annotations.") {
         Some("gardener.cloud/operation" | "maintenance.gardener.cloud/operation") => {
             let mut requested = list_operations(new.as_ref());

@@ -1,6 +1,6 @@
 //! Finds the rejections that depend on other objects than profiles.
 
-use super::PairedRevisions;
+use super::pairing::PairedRevisions;
 use crate::analysis::neighbors::Neighbors;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
@@ -9,10 +9,8 @@ use crate::check::neighbors::{NeighborScope, check_neighbors};
 use crate::check::suppress::set_anchors;
 
 pub(super) fn find_rejections(paired: &PairedRevisions<'_>, settings: &Settings) -> Vec<Finding> {
-    let [base, current] = [paired.old, paired.new].map(|side| {
-        let files = side.files.into_iter().flatten();
-        files.collect::<Vec<_>>()
-    });
+    let base: Vec<_> = paired.old.all_files().collect();
+    let current: Vec<_> = paired.new.all_files().collect();
     let neighbors = Neighbors::new(paired.sources, &current, Some(&base));
     let changed = paired.pairs.iter().filter(|pair| pair.is_selected_change());
     let objects = changed.filter_map(|pair| pair.new);

@@ -17,8 +17,9 @@ use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::Sources;
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
@@ -28,6 +29,7 @@ use crate::ops::diff::deletions::UndeletedShoot;
 use crate::ops::diff::field_edits::add_field_edits;
 use crate::ops::diff::inherited::{self, compare_names};
 use crate::ops::diff::question::OpenQuestion;
+use crate::ops::diff::selection::FileSelection;
 use crate::ops::diff::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unreadable::HiddenObjects;
@@ -54,8 +56,9 @@ impl<'a> ObjectPair<'a> {
     }
 
     /// The old and the new revision, if the object is selected and is modified under the same name.
-    pub(crate) fn selected_update(&self) -> Option<[&'a DecodedObject<'a>; 2]> {
-        (self.is_selected && self.state == ChangeState::Changed).then_some([self.old?, self.new?])
+    pub(crate) fn selected_update(&self) -> Option<Revisions<&'a DecodedObject<'a>>> {
+        (self.is_selected && self.state == ChangeState::Changed)
+            .then_some(Revisions::new(self.old?, self.new?))
     }
 
     /// Whether the absent revision may be in an unreadable document.
@@ -80,7 +83,7 @@ pub(super) fn pair_objects<'a>(
     old: &'a Landscape<'a>,
     new: &'a Landscape<'a>,
     are_files: bool,
-    is_selected: impl Fn(FileId) -> bool,
+    selection: FileSelection<'_>,
 ) -> (Vec<ObjectPair<'a>>, Vec<AmbiguousGroup<'a>>) {
     let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(old, new);
     let to_pair = |(old, new): (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>)| {
@@ -97,7 +100,7 @@ pub(super) fn pair_objects<'a>(
             is_selected: [old, new]
                 .into_iter()
                 .flatten()
-                .any(|item| is_selected(item.file)),
+                .any(|item| selection.contains(item.file)),
         }
     };
     let mut objects: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
@@ -140,8 +143,7 @@ pub(super) struct ComparedRevisions<'a> {
     pub old: &'a Landscape<'a>,
     pub new: &'a Landscape<'a>,
     pub context: &'a Landscape<'a>,
-    /// The old and the new revision.
-    pub snapshots: [Snapshot<'a>; 2],
+    pub snapshots: Revisions<Snapshot<'a>>,
     pub stored_shoots: StoredShoots<'a>,
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
@@ -157,13 +159,13 @@ pub(super) struct ObjectComparison<'a> {
     /// The Shoots whose missing NamespacedCloudProfile may inherit from it.
     orphans: Vec<ReferencingShoot<'a>>,
     /// The stored and the merged object, for a Shoot whose manifests do not determine them.
-    stored_shoot: Option<[&'a DecodedObject<'a>; 2]>,
+    stored_shoot: Option<Revisions<&'a DecodedObject<'a>>>,
     /// The objects that still reference the removed or renamed profile.
     referrers: DanglingReferences<'a>,
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
     /// The old and the new effective profile.
-    profiles: Option<(EffectiveProfile<'a>, EffectiveProfile<'a>)>,
+    profiles: Option<Revisions<EffectiveProfile<'a>>>,
     /// What differs between `profiles`.
     edits: ProfileEdits<'a>,
     /// Whether the new profile omits flavors that its capability definitions require.
@@ -171,7 +173,7 @@ pub(super) struct ObjectComparison<'a> {
 }
 
 /// The matchers of both revisions.
-pub(super) type MatcherPair<'a> = Option<(Matcher<'a, 'a>, Matcher<'a, 'a>)>;
+pub(super) type MatcherPair<'a> = Option<Revisions<Matcher<'a, 'a>>>;
 
 impl<'a> ComparedRevisions<'a> {
     /// The profile or parent that an object refers to in the new revision.
@@ -179,7 +181,7 @@ impl<'a> ComparedRevisions<'a> {
         &self,
         item: &DecodedObject<'a>,
     ) -> Option<&'a DecodedObject<'a>> {
-        let [_, after] = &self.snapshots;
+        let after = &self.snapshots.new;
         let position = after.index().referred_by(item)?;
         after.objects().get(position).copied()
     }
@@ -191,7 +193,7 @@ impl<'a> ComparedRevisions<'a> {
     ) -> impl Iterator<Item = ReferencingShoot<'a>> {
         let id = profile.old.map(DecodedObject::object_id);
         let users = self.undeleted_shoots.iter().filter(move |shoot| {
-            let used = self.snapshots[0].profile_for(shoot.manifest);
+            let used = self.snapshots.old.profile_for(shoot.manifest);
             used.is_ok_and(|used| Some(used.item.object_id()) == id)
         });
         users.map(|shoot| ReferencingShoot {
@@ -206,8 +208,8 @@ impl<'a> ComparedRevisions<'a> {
         &self,
         pairs: &[ObjectPair<'a>],
     ) -> Vec<ObjectComparison<'a>> {
-        let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
-        let uses = self.snapshots[1].uses_as_written();
+        let Revisions { old, new } = self.snapshots.as_ref().map(Snapshot::parents);
+        let uses = self.snapshots.new.uses_as_written();
         let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> = uses
             .profiles
             .iter()
@@ -221,7 +223,7 @@ impl<'a> ComparedRevisions<'a> {
             matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
         };
         let before = (pairs.iter().any(is_removed))
-            .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), pairs));
+            .then(|| OldReferences::new(self.snapshots.old.uses_as_written(), pairs));
         let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
@@ -237,7 +239,7 @@ impl<'a> ComparedRevisions<'a> {
             let user =
                 referencing_shoot(shoot, pair.filter(|pair| pair.old.is_some() || !is_stored))?;
             Some(match self.stored_shoots.get(&shoot.object_id()) {
-                Some(&[old, new]) => ReferencingShoot { old, new, ..user },
+                Some(&Revisions { old, new }) => ReferencingShoot { old, new, ..user },
                 None => user,
             })
         };
@@ -256,16 +258,18 @@ impl<'a> ComparedRevisions<'a> {
             let may_harm_orphans = pair.state == ChangeState::Changed
                 && !uses.dangling.is_empty()
                 && !removes_entries(&pair);
-            let orphans = may_harm_orphans.then(|| self.snapshots[1].orphaned_shoots(item));
+            let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
             let resolve = |item, parents| {
                 EffectiveProfile::new(item, parents, self.sources).and_then(Result::ok)
             };
             let profiles = match (pair.old, pair.new) {
-                (Some(before), Some(after)) => resolve(before, old).zip(resolve(after, new)),
+                (Some(before), Some(after)) => {
+                    Revisions::new(resolve(before, old), resolve(after, new)).transpose()
+                }
                 _ => None,
             };
-            let lacks_flavors = profiles.as_ref().is_some_and(|(_, after)| {
-                let written = after.written(new, self.sources);
+            let lacks_flavors = profiles.as_ref().is_some_and(|profiles| {
+                let written = profiles.new.written(new, self.sources);
                 Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
             });
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
@@ -282,7 +286,7 @@ impl<'a> ComparedRevisions<'a> {
                 has_namesake: same_name.contains(&item.key()),
                 edits: profiles
                     .as_ref()
-                    .map(|(before, after)| edits.compare(before, after))
+                    .map(|profiles| edits.compare(&profiles.old, &profiles.new))
                     .unwrap_or_default(),
                 profiles,
                 lacks_flavors,
@@ -290,7 +294,7 @@ impl<'a> ComparedRevisions<'a> {
         };
         for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
             jobs.extend(prepare(*pair));
-            if let Some([_, profile]) = pair.selected_update()
+            if let Some(Revisions { new: profile, .. }) = pair.selected_update()
                 && let Some(uses) = uses_by_id.get(&profile.object_id())
             {
                 children.extend(uses.children.iter().map(|child| child.object_id()));
@@ -322,20 +326,20 @@ impl<'a> ComparedRevisions<'a> {
     pub(crate) fn shoot_profiles(
         &self,
         pairs: &[ObjectPair<'a>],
-    ) -> Option<[&ShootProfiles<'a>; 2]> {
+    ) -> Option<Revisions<&ShootProfiles<'a>>> {
         let updates_shoot = |pair: &ObjectPair<'_>| {
             pair.is_selected
                 && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
                 && (pair.new).is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         };
-        (pairs.iter().any(updates_shoot)).then(|| self.snapshots.each_ref().map(Snapshot::referred))
+        (pairs.iter().any(updates_shoot)).then(|| self.snapshots.as_ref().map(Snapshot::referred))
     }
 
     pub(crate) fn compare<'m>(
         &self,
         jobs: &'m [ObjectComparison<'m>],
         matchers: &'m [MatcherPair<'m>],
-        shoots: Option<&[ReferencedProfiles<'m>; 2]>,
+        shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
@@ -348,7 +352,7 @@ impl<'a> ComparedRevisions<'a> {
         let batches = threads::parallel_map(&jobs, threads::MOST, 1, compare_batch, &mut |_, _| {});
         let objects = batches.into_iter().flatten().collect();
         let mut objects = inherited::merge_into_parents(objects, |child| {
-            let parents = self.snapshots[1].parents();
+            let parents = self.snapshots.new.parents();
             let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
             Some(resolved.parent.item.object_id())
         });
@@ -382,26 +386,25 @@ fn compare_object<'m>(
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut details = ObjectDetails::default();
-    if let (Some((before, after)), Some((matcher_before, matcher_after))) =
-        (&job.profiles, matchers)
-    {
-        let (old, new) = (
-            ProfileRevision::new(before, matcher_before, now),
-            ProfileRevision::new(after, matcher_after, now),
-        );
-        details = impact::profile_changes(&old, &new, &job.edits, &job.users, now).into();
-        details.orphan_risks = find_orphan_risks(job, [&old, &new], now);
-        add_field_edits(&mut details, [before.item, after.item], Some(after));
+    if let (Some(profiles), Some(matchers)) = (&job.profiles, matchers) {
+        let revisions = profiles.as_ref().zip(matchers.as_ref());
+        let revisions =
+            revisions.map(|(profile, matcher)| ProfileRevision::new(profile, matcher, now));
+        let Revisions { old, new } = &revisions;
+        details = impact::profile_changes(old, new, &job.edits, &job.users, now).into();
+        details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
+        let items = profiles.as_ref().map(|profile| profile.item);
+        add_field_edits(&mut details, items, Some(&profiles.new));
     }
     if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
     {
         if let Some(shoots) = shoots {
             details = shoots
-                .compare(job.stored_shoot.unwrap_or([before, after]))
+                .compare(job.stored_shoot.unwrap_or(Revisions::new(before, after)))
                 .into();
         }
-        add_field_edits(&mut details, [before, after], None);
+        add_field_edits(&mut details, Revisions::new(before, after), None);
     }
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
         let pools = (job.referrers.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
@@ -412,7 +415,10 @@ fn compare_object<'m>(
     let object = ChangedObject {
         item: job.item,
         state: job.pair.state,
-        profiles: job.profiles.as_ref().map(|(before, after)| [before, after]),
+        profiles: job
+            .profiles
+            .as_ref()
+            .map(|Revisions { old, new }| [old, new]),
         has_namesake: job.has_namesake,
         other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
@@ -427,7 +433,7 @@ fn compare_object<'m>(
 /// Forecasts the orphaned Shoots as if their NamespacedCloudProfiles only inherited from this profile.
 fn find_orphan_risks<'m>(
     job: &ObjectComparison<'m>,
-    [old, new]: [&ProfileRevision<'m>; 2],
+    Revisions { old, new }: Revisions<&ProfileRevision<'m>>,
     now: Time,
 ) -> Option<(Vec<ShootRisk<'m>>, OpenQuestion)> {
     if job.orphans.is_empty() {
@@ -489,9 +495,8 @@ fn referencing_shoot<'a>(
 /// Builds the matchers for each comparison.
 pub(super) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
     let build = |job: &'m ObjectComparison<'m>| {
-        job.profiles
-            .as_ref()
-            .map(|(before, after)| (Matcher::new(&before.profile), Matcher::new(&after.profile)))
+        let profiles = job.profiles.as_ref()?.as_ref();
+        Some(profiles.map(|effective| Matcher::new(&effective.profile)))
     };
     jobs.iter().map(build).collect()
 }

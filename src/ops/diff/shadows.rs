@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFil
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintRequest;
 use crate::check::rules::{self, RuleRole};
@@ -18,9 +19,10 @@ use crate::ops::diff::objects::ObjectPair;
 /// The objects of a revision.
 #[derive(Clone, Copy)]
 pub(super) struct RevisionFiles<'r, 'a> {
-    /// The revision's own files, and the context.
-    pub files: [&'r [ParsedFile<'a>]; 2],
-    pub landscapes: [&'r Landscape<'a>; 2],
+    pub files: &'r [ParsedFile<'a>],
+    pub objects: &'r Landscape<'a>,
+    pub context_files: &'r [ParsedFile<'a>],
+    pub context: &'r Landscape<'a>,
 }
 
 /// Returns the findings for newly shadowed entries.
@@ -79,7 +81,7 @@ impl<'a> ChildSelection<'a> {
         });
         let names: HashSet<&str> = names.collect();
         let mut parents: HashMap<_, Vec<_>> = HashMap::new();
-        for [old, new] in pairs.iter().filter_map(ObjectPair::selected_update) {
+        for Revisions { old, new } in pairs.iter().filter_map(ObjectPair::selected_update) {
             let name = *new.object.meta.name;
             if new.object.kind == ObjectKind::CloudProfile && names.contains(name) {
                 let edits = ProfileEdits::between(old, new);
@@ -103,11 +105,15 @@ impl<'a> ChildSelection<'a> {
     }
 }
 
-impl<'a> RevisionFiles<'_, 'a> {
-    fn items(&self) -> impl Iterator<Item = &DecodedObject<'a>> {
-        self.landscapes
-            .iter()
-            .flat_map(|landscape| &landscape.items)
+impl<'r, 'a> RevisionFiles<'r, 'a> {
+    /// The revision's own files, and then the context.
+    pub(super) fn all_files(self) -> impl Iterator<Item = &'r ParsedFile<'a>> {
+        self.files.iter().chain(self.context_files)
+    }
+
+    /// The revision's own objects, and then the context.
+    pub(super) fn items(self) -> impl Iterator<Item = &'r DecodedObject<'a>> {
+        self.objects.items.iter().chain(&self.context.items)
     }
 
     /// The findings for the entries that the selected children shadow, each with its child.
@@ -128,11 +134,12 @@ impl<'a> RevisionFiles<'_, 'a> {
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
             .collect();
-        let parsed_files = || self.files.iter().flat_map(|files| files.iter());
-        let input: Vec<&ParsedFile<'_>> = parsed_files()
+        let input: Vec<&ParsedFile<'_>> = self
+            .all_files()
             .filter(|parsed| files.contains(&parsed.file))
             .collect();
-        let context: Vec<&ParsedFile<'_>> = parsed_files()
+        let context: Vec<&ParsedFile<'_>> = self
+            .all_files()
             .filter(|parsed| parents.contains(&parsed.file) && !files.contains(&parsed.file))
             .collect();
         let selection = SelectionLayer {

@@ -7,6 +7,7 @@ use crate::analysis::impact::{self, ObjectImpact, ProfileRevision, ShootRevision
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 
 /// The profiles that the Shoots of one revision reference.
 pub(super) struct ReferencedProfiles<'m> {
@@ -35,13 +36,13 @@ impl<'m> ReferencedProfiles<'m> {
 
 /// Compares the two revisions of changed Shoots, which share the forecasters of their profiles.
 pub(super) struct ShootComparer<'s, 'm> {
-    sides: &'s [ReferencedProfiles<'m>; 2],
-    forecasters: [BTreeMap<usize, Forecaster<'s, 'm>>; 2],
+    sides: &'s Revisions<ReferencedProfiles<'m>>,
+    forecasters: Revisions<BTreeMap<usize, Forecaster<'s, 'm>>>,
 }
 
 impl<'s, 'm> ShootComparer<'s, 'm> {
-    pub(crate) fn new(sides: &'s [ReferencedProfiles<'m>; 2], now: Time) -> Self {
-        let forecasters = sides.each_ref().map(|side| {
+    pub(crate) fn new(sides: &'s Revisions<ReferencedProfiles<'m>>, now: Time) -> Self {
+        let forecasters = sides.as_ref().map(|side| {
             let profiles = side.revisions.iter();
             profiles
                 .map(|(index, profile)| (*index, profile.forecaster(now)))
@@ -50,17 +51,18 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         Self { sides, forecasters }
     }
 
-    pub(crate) fn compare(&self, items: [&'m DecodedObject<'m>; 2]) -> ObjectImpact<'m> {
-        let indexes = [0, 1].map(|side| Some(self.sides[side].index.of(items[side])?.0));
-        let [old, new] = [0, 1].map(|side| ShootRevision {
+    pub(crate) fn compare(&self, items: Revisions<&'m DecodedObject<'m>>) -> ObjectImpact<'m> {
+        let indexes = Revisions::from_fn(|side| Some(self.sides[side].index.of(items[side])?.0));
+        let Revisions { old, new } = Revisions::from_fn(|side| ShootRevision {
             item: items[side],
             profile: indexes[side].and_then(|index| self.sides[side].revisions.get(&index)),
         });
-        let [before, after] = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
-        let forecasters = before.zip(after).map(<[_; 2]>::from);
-        let (risks, updates) = match (old.profile, new.profile, forecasters) {
-            (Some(old), Some(new), Some(forecasters)) => {
-                impact::forecast_edited_shoot(items, [old, new], forecasters)
+        let forecasters = Revisions::from_fn(|side| self.forecasters[side].get(&indexes[side]?));
+        let forecasters = forecasters.transpose();
+        let profiles = Revisions::new(old.profile, new.profile).transpose();
+        let (risks, updates) = match (profiles, forecasters) {
+            (Some(profiles), Some(forecasters)) => {
+                impact::forecast_edited_shoot(items, profiles, forecasters)
             }
             _ => Default::default(),
         };

@@ -6,11 +6,18 @@ use std::collections::HashMap;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
 use crate::check::apply::{ApplyRequest, Simulation};
 use crate::gardener::apply::has_unresolved_versions;
 
-/// The stored and the merged revision of Shoots, keyed by their new manifest.
-pub(super) type StoredShoots<'a> = HashMap<ObjectId<'a>, [&'a DecodedObject<'a>; 2]>;
+/// The same Shoots in the same order, as they are stored and with their new manifests merged in.
+pub(super) struct SimulatedShoots<T> {
+    pub stored: T,
+    pub merged: T,
+}
+
+/// Each update as the API server sees it, from the stored to the merged Shoot, by its new manifest.
+pub(super) type StoredShoots<'a> = HashMap<ObjectId<'a>, Revisions<&'a DecodedObject<'a>>>;
 
 /// Selects the Shoots that were exported, or that change and retain a default which affects impacts.
 pub(super) fn select_shoots<'a>(
@@ -39,10 +46,9 @@ fn relies_on_defaults(shoot: &DecodedObject<'_>) -> bool {
             .contains(&false)
 }
 
-/// Pairs two landscapes that hold the same Shoots in the same order.
-pub(super) fn index_shoots<'a>([stored, merged]: &'a [Landscape<'a>; 2]) -> StoredShoots<'a> {
-    let pairs = stored.items.iter().zip(&merged.items);
+pub(super) fn index_shoots<'a>(shoots: &'a SimulatedShoots<Landscape<'a>>) -> StoredShoots<'a> {
+    let pairs = shoots.stored.items.iter().zip(&shoots.merged.items);
     pairs
-        .map(|(stored, merged)| (merged.object_id(), [stored, merged]))
+        .map(|(stored, merged)| (merged.object_id(), Revisions::new(stored, merged)))
         .collect()
 }

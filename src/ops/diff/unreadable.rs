@@ -7,12 +7,13 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
 use crate::check::rules::yaml::{IGNORED_CONTENT, unrendered_template};
-use crate::ops::diff::Revisions;
+use crate::ops::diff::ParsedRevisions;
 
 /// The documents that are left out of a comparison.
 pub(super) struct UnreadableDocuments {
@@ -24,7 +25,7 @@ pub(super) struct UnreadableDocuments {
 }
 
 impl UnreadableDocuments {
-    pub(super) fn remove_from(revisions: &mut Revisions<'_>) -> Self {
+    pub(super) fn remove_from(revisions: &mut ParsedRevisions<'_>) -> Self {
         let unchanged = unchanged_documents(&revisions.old, &revisions.new);
         let mut with_users =
             possible_user_documents(&revisions.new, &revisions.context, &unchanged);
@@ -52,7 +53,7 @@ impl UnreadableDocuments {
 
 /// A template has one finding, which stands for all its documents in both revisions.
 fn report_templates_once(
-    revisions: &Revisions<'_>,
+    revisions: &ParsedRevisions<'_>,
     unchanged: &BTreeSet<(FileId, usize)>,
     findings: &mut Vec<Finding>,
     with_users: &mut BTreeMap<(FileId, usize), bool>,
@@ -188,8 +189,8 @@ fn unchanged_documents(
     old: &[ParsedFile<'_>],
     new: &[ParsedFile<'_>],
 ) -> BTreeSet<(FileId, usize)> {
-    let mut by_text: BTreeMap<&str, [Vec<(FileId, usize)>; 2]> = BTreeMap::new();
-    for (side, files) in [old, new].into_iter().enumerate() {
+    let mut by_text: BTreeMap<&str, Revisions<Vec<(FileId, usize)>>> = BTreeMap::new();
+    for (side, files) in [(Side::Old, old), (Side::New, new)] {
         for file in files {
             for document in unreadable_documents(file) {
                 let text = file.text.get(document.span.range()).unwrap_or_default();
@@ -199,7 +200,7 @@ fn unchanged_documents(
     }
     by_text
         .into_values()
-        .filter(|[old, new]| old.len() == new.len())
+        .filter(|Revisions { old, new }| old.len() == new.len())
         .flatten()
         .flatten()
         .collect()

@@ -25,7 +25,7 @@ pub(super) fn find_unreadable_values<'a>(
     errors: &[Finding],
     mut review: Option<&mut PlaceholderReview<'_, 'a>>,
 ) -> Vec<OpenQuestion> {
-    let [before, after] = &revisions.snapshots;
+    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
     if objects.all(required_fields::is_fully_readable) {
         return Vec::new();

@@ -14,6 +14,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Strategy;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removes_entries};
 use crate::ops::diff::stored_coverage::{InputGaps, report_gap};
@@ -37,7 +38,7 @@ pub(super) fn find_unseen_users<'a>(
     revisions: &ComparedRevisions<'a>,
     rejections: &[Finding],
 ) -> InputGaps {
-    let (sources, [_, after]) = (revisions.sources, &revisions.snapshots);
+    let (sources, after) = (revisions.sources, &revisions.snapshots.new);
     let mut gaps = InputGaps::default();
     if has_whole_fleet(sources) {
         return gaps;
@@ -112,12 +113,12 @@ fn may_harm_users(change: &Change<'_>) -> bool {
 }
 
 fn changes_node_settings(pair: &ObjectPair<'_>) -> bool {
-    pair.selected_update().is_some_and(|[old, new]| {
+    pair.selected_update().is_some_and(|items| {
         NODE_FIELDS.iter().any(|path| {
-            let specs = (old.cursor().field("spec"), new.cursor().field("spec"));
-            let (old, new) = path
-                .iter()
-                .fold(specs, |(old, new), name| (old.field(name), new.field(name)));
+            let Revisions { old, new } = items.map(|item| {
+                let spec = item.cursor().field("spec");
+                path.iter().fold(spec, |value, name| value.field(name))
+            });
             !old.same_as(new)
         })
     })
@@ -125,7 +126,7 @@ fn changes_node_settings(pair: &ObjectPair<'_>) -> bool {
 
 /// Whether a Shoot uses the profile, directly or through a NamespacedCloudProfile.
 fn has_users<'a>(profile: &DecodedObject<'a>, revisions: &ComparedRevisions<'a>) -> bool {
-    let [_, after] = &revisions.snapshots;
+    let after = &revisions.snapshots.new;
     after.objects().iter().any(|shoot| {
         let first = revisions.referenced_profile(shoot);
         let parent = first.and_then(|child| revisions.referenced_profile(child));

@@ -7,7 +7,9 @@ mod selection;
 use std::collections::BTreeMap;
 
 pub(super) use entries::{EntryLocation, expiration_date, find_node, find_version, locate_entry};
-pub(crate) use review::{EditObstacle, ReviewRequest, find_broken_maintenance, find_rejections};
+pub(crate) use review::{
+    EditObstacle, ReviewRequest, ReviewStorage, find_broken_maintenance, find_rejections,
+};
 pub use selection::EditInputs;
 pub(super) use selection::require_editable;
 pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
@@ -18,13 +20,20 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Revisions, compare_with_base};
+use crate::ops::diff::{Comparison, ComparisonStorage, ParsedRevisions, compare_with_base};
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {
     pub sources: Sources,
     /// The edited copies, by the ID of their original.
     pub copies: BTreeMap<FileId, InputFile>,
+}
+
+/// Owns what the result of [`EditedFiles::assess`] borrows.
+#[derive(Default)]
+pub(crate) struct AssessmentStorage<'a> {
+    intermediate: ComparisonStorage<'a>,
+    comparison: Option<Comparison<'a>>,
 }
 
 impl EditedFiles {
@@ -72,34 +81,26 @@ impl EditedFiles {
     }
 
     /// Compares `inputs` with the edit, for the plan of one profile. Without a `policy`, the default one applies.
-    pub(crate) fn assess<T>(
-        &self,
+    pub(crate) fn assess<'a>(
+        &'a self,
         inputs: &[InputFile],
-        policy: Option<LandscapePolicy<'_>>,
-        settings: &Settings,
-        consume: impl FnOnce(&Assessment<'_>) -> T,
-    ) -> T {
+        policy: Option<LandscapePolicy<'a>>,
+        settings: &'a Settings,
+        storage: &'a mut AssessmentStorage<'a>,
+    ) -> Assessment<'a> {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
-        compare_with_base(
-            self.parse_revisions(inputs),
-            settings,
-            None,
-            |comparison, _| {
-                consume(&Assessment::new(
-                    comparison,
-                    &self.sources,
-                    policy,
-                    ExitPolicy::Edit,
-                ))
-            },
-        )
+        let revisions = self.parse_revisions(inputs);
+        let (comparison, _) =
+            compare_with_base(revisions, settings, None, &mut storage.intermediate);
+        let comparison = storage.comparison.insert(comparison);
+        Assessment::new(comparison, &self.sources, policy, ExitPolicy::Edit)
     }
 
-    fn parse_revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
+    fn parse_revisions(&self, inputs: &[InputFile]) -> ParsedRevisions<'_> {
         let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
             .iter()
             .partition(|input| self.copies.contains_key(&input.file));
-        Revisions {
+        ParsedRevisions {
             sources: &self.sources,
             old: parse_files(&self.sources, &old),
             new: self.parse(),

@@ -9,10 +9,11 @@ use crate::base::config::Settings;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::qualified_name;
+use crate::base::revisions::Revisions;
 use crate::check::rules::size::client_side_apply;
 use crate::ops::assessment::{Assessment, Category, ItemContent, LandscapePolicy};
-use crate::ops::check::{CheckRequest, check_change};
-use crate::ops::diff::ChangeState;
+use crate::ops::check::{CheckRequest, CheckStorage, check_change};
+use crate::ops::diff::{ChangeState, Comparison};
 
 /// The landscape before an edit, and the settings that `check` would use for it.
 #[derive(Clone, Copy)]
@@ -37,13 +38,22 @@ pub(crate) enum EditObstacle {
     BreaksMaintenance,
 }
 
+/// Owns what the result of [`EditedFiles::review`] borrows.
+#[derive(Default)]
+pub(crate) struct ReviewStorage<'a> {
+    manifests: Revisions<Vec<InputFile>>,
+    context: Vec<InputFile>,
+    check: CheckStorage<'a>,
+    comparison: Option<Comparison<'a>>,
+}
+
 impl EditedFiles {
-    /// Runs `check` on the edit. The assessment borrows temporary data, so it is passed to `report`.
-    pub(crate) fn review<T>(
-        &self,
-        request: ReviewRequest<'_>,
-        report: impl FnOnce(&Assessment<'_>) -> T,
-    ) -> (T, Option<EditObstacle>) {
+    /// Runs `check` on the edit.
+    pub(crate) fn review<'a>(
+        &'a self,
+        request: ReviewRequest<'a>,
+        storage: &'a mut ReviewStorage<'a>,
+    ) -> (Assessment<'a>, Option<EditObstacle>) {
         let (sources, settings) = (&self.sources, request.settings);
         let inputs = [request.manifests, request.context].concat();
         let mut others: HashSet<u32> = request.context.iter().map(|input| input.file.0).collect();
@@ -52,39 +62,39 @@ impl EditedFiles {
             self.copies.contains_key(&input.file) || !others.contains(&input.file.0)
         });
         let edit = |input: &InputFile| *self.copies.get(&input.file).unwrap_or(input);
+        let new = old.iter().map(edit).collect();
+        (storage.manifests, storage.context) = (Revisions { old, new }, context);
         let check = CheckRequest {
             sources,
-            old: &old,
-            new: &old.iter().map(edit).collect::<Vec<_>>(),
-            context: &context,
+            old: &storage.manifests.old,
+            new: &storage.manifests.new,
+            context: &storage.context,
             settings,
             base_gates: settings.gates,
             deny: request.deny,
             unread_files: &[],
             dry_run: None,
         };
-        check_change(check, |comparison, lint| {
-            let assessment = lint.assess(comparison, sources, request.policy);
-            let is_obstacle = |error: &Finding| {
-                !request.may_need_server_side || error.rule != client_side_apply::RULE.name
-            };
-            let causes_errors = assessment.items.iter().any(|item| match &item.content {
-                _ if item.category != Category::Error => false,
-                ItemContent::Finding(error) => {
-                    error.severity == Severity::Error && is_obstacle(error)
-                }
-                _ => true,
-            });
-            let obstacle = if find_rejections(&assessment).any(is_obstacle) {
-                Some(EditObstacle::Rejected)
-            } else if causes_errors {
-                Some(EditObstacle::NewError)
-            } else {
-                let shoots = find_broken_maintenance(&assessment).unwrap_or_default();
-                (!shoots.is_empty()).then_some(EditObstacle::BreaksMaintenance)
-            };
-            (report(&assessment), obstacle)
-        })
+        let (comparison, lint) = check_change(check, &mut storage.check);
+        let comparison = storage.comparison.insert(comparison);
+        let assessment = lint.assess(comparison, sources, request.policy);
+        let is_obstacle = |error: &Finding| {
+            !request.may_need_server_side || error.rule != client_side_apply::RULE.name
+        };
+        let causes_errors = assessment.items.iter().any(|item| match &item.content {
+            _ if item.category != Category::Error => false,
+            ItemContent::Finding(error) => error.severity == Severity::Error && is_obstacle(error),
+            _ => true,
+        });
+        let obstacle = if find_rejections(&assessment).any(is_obstacle) {
+            Some(EditObstacle::Rejected)
+        } else if causes_errors {
+            Some(EditObstacle::NewError)
+        } else {
+            let shoots = find_broken_maintenance(&assessment).unwrap_or_default();
+            (!shoots.is_empty()).then_some(EditObstacle::BreaksMaintenance)
+        };
+        (assessment, obstacle)
     }
 }
 

@@ -29,7 +29,8 @@ use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::editing::{
-    EditError, expiration_date, find_broken_maintenance, find_rejections, find_version,
+    AssessmentStorage, EditError, expiration_date, find_broken_maintenance, find_rejections,
+    find_version,
 };
 use crate::ops::maintain::{self, MissingUpgradePath};
 
@@ -145,19 +146,17 @@ pub(crate) fn plan_retirement<T>(
     if edited.copies.is_empty() {
         return Ok(report(&retirement, &details, None));
     }
-    Ok(
-        edited.assess(inputs.inputs, policy, settings, |assessment| {
-            let diff = Some(&assessment.comparison.diff);
-            let retirement = Retirement { diff, ..retirement };
-            let failing = find_broken_maintenance(assessment);
-            details.breaks_maintenance = failing.is_some();
-            details.failing_shoots = failing.into_iter().flatten().collect();
-            details.needs_force = !details.failing_shoots.is_empty()
-                || !retirement.new_errors().is_empty()
-                || find_rejections(assessment).next().is_some();
-            report(&retirement, &details, Some(assessment))
-        }),
-    )
+    let mut storage = AssessmentStorage::default();
+    let assessment = edited.assess(inputs.inputs, policy, settings, &mut storage);
+    let diff = Some(&assessment.comparison.diff);
+    let retirement = Retirement { diff, ..retirement };
+    let failing = find_broken_maintenance(&assessment);
+    details.breaks_maintenance = failing.is_some();
+    details.failing_shoots = failing.into_iter().flatten().collect();
+    details.needs_force = !details.failing_shoots.is_empty()
+        || !retirement.new_errors().is_empty()
+        || find_rejections(&assessment).next().is_some();
+    Ok(report(&retirement, &details, Some(&assessment)))
 }
 
 /// Splits the entry's Shoots by whether their maintenance can be simulated. `profiles` returns a

@@ -1,5 +1,6 @@
 //! Finds the definitions of deployers whose effect on Gardener objects is unknown.
 
+use crate::base::revisions::Revisions;
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
@@ -11,14 +12,17 @@ use crate::sources::repository::{FileTree, is_within, split_path};
 impl ManifestLoader<'_> {
     /// `followed` has the deployers that a landscape which was not loaded may follow.
     pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, followed: &[&str]) {
-        let revisions = self.revisions();
-        let inventories: Vec<_> = revisions
-            .iter()
-            .map(|revision| self.inventory(*revision, ""))
-            .collect();
-        for (side, (&revision, inventory)) in revisions.iter().zip(&inventories).enumerate() {
-            let other = revisions.get(1 - side).zip(inventories.get(1 - side));
-            let other = other.map(|(other, inventory)| (other.tree, &**inventory));
+        let head_inventory = self.inventory(self.head_revision(), "");
+        let base = self
+            .base_revision()
+            .map(|base| (base, self.inventory(base, "")));
+        let revisions = Revisions {
+            old: base.as_ref().map(|(base, inventory)| (*base, &**inventory)),
+            new: Some((self.head_revision(), &*head_inventory)),
+        };
+        for (revision, inventory) in revisions.new.into_iter().chain(revisions.old) {
+            let other = revisions[revision.side().other()];
+            let other = other.map(|(other, inventory)| (other.tree, inventory));
             for deployer in &inventory.deployers {
                 let is_read = self.cache.deployer_paths.contains(&deployer.file);
                 let has_inputs = |target: &String| {
@@ -33,10 +37,10 @@ impl ManifestLoader<'_> {
                     continue;
                 }
                 if !revision.is_head && !deployer.targets.is_empty() {
-                    self.find_missing_target(deployer, &inventories[0], search);
+                    self.find_missing_target(deployer, &head_inventory, search);
                 }
                 let listed = &self.cache.listed_releases;
-                if listed.mirror(deployer, revision.is_head, &inventories[0]) {
+                if listed.mirror(deployer, revision.is_head, &head_inventory) {
                     continue;
                 }
                 if !(is_read && deployer.kind.is_rendered() && !deployer.targets.is_empty()) {

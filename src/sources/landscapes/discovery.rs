@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
 use crate::sources::landscapes::deployers::{Definition, Deployer};
@@ -131,11 +132,12 @@ impl ManifestLoader<'_> {
         directories: &[String],
     ) -> Result<Vec<LandscapeManifests>, SourceError> {
         let revisions = self.revisions();
-        let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
-        let mut deployer_paths = [BTreeSet::new(), BTreeSet::new()];
+        let mut roots: BTreeMap<String, Revisions<LoadedSources>> = BTreeMap::new();
+        let mut deployer_paths = Revisions::both(BTreeSet::new());
         let mut outputs = Vec::new();
         self.cache.is_discovering = true;
-        for (side, &revision) in revisions.iter().enumerate() {
+        for &revision in &revisions {
+            let side = revision.side();
             deployer_paths[side] = self.find_withdrawn(revision);
             let inventory = self.inventory(revision, "");
             for (root, DeployerRoot { deployer, entries }) in
@@ -173,15 +175,17 @@ impl ManifestLoader<'_> {
                 Some(name) => format!("{DESTINATION}{name}"),
                 None => root,
             };
-            roots.entry(key).or_default()[usize::from(!is_head)].extend(&loaded);
+            let side = if is_head { Side::New } else { Side::Old };
+            roots.entry(key).or_default()[side].extend(&loaded);
         }
         self.pair_renamed_roots(&mut roots);
-        let mut shared = [LoadedSources::default(), LoadedSources::default()];
-        for (side, &revision) in revisions.iter().enumerate() {
+        let mut shared = Revisions::<LoadedSources>::default();
+        for &revision in &revisions {
+            let side = revision.side();
             let mut skipped: HashSet<String> = deployer_paths[side].iter().cloned().collect();
             // What a deployer stops reading is removed. What it starts reading may have been applied by
             // other means, unless it had those objects from other files.
-            let dropped = deployer_paths[1 - side].difference(&deployer_paths[side]);
+            let dropped = deployer_paths[side.other()].difference(&deployer_paths[side]);
             let is_replaced = || {
                 let deployed: Vec<InputFile> = roots
                     .values()
@@ -207,16 +211,14 @@ impl ManifestLoader<'_> {
             .iter()
             .filter(|(root, _)| !clusters.contains_key(*root))
         {
-            shared
-                .iter_mut()
-                .zip(loaded)
-                .for_each(|(combined, part)| combined.extend(part));
+            shared.old.extend(&loaded.old);
+            shared.new.extend(&loaded.new);
         }
         let list_files = |loaded: &LoadedSources| -> Vec<FileId> {
             loaded.manifests.iter().map(|input| input.file).collect()
         };
         if clusters.is_empty() {
-            let deployed = roots.values().flat_map(|[new, _]| list_files(new));
+            let deployed = roots.values().flat_map(|sides| list_files(&sides.new));
             return Ok(vec![LandscapeManifests {
                 deployed_together: deployed.collect(),
                 ..self.assemble(None, shared)
@@ -225,8 +227,8 @@ impl ManifestLoader<'_> {
         let mut landscapes = Vec::new();
         for (root, name) in &clusters {
             let mut sides = roots.remove(root).unwrap_or_default();
-            let deployed = list_files(&sides[0]);
-            for (side, shared) in sides.iter_mut().zip(&shared) {
+            let deployed = list_files(&sides.new);
+            for (side, shared) in [(&mut sides.old, &shared.old), (&mut sides.new, &shared.new)] {
                 let own = side.manifests.len();
                 side.extend(shared);
                 // A path that names no landscape is shared by all of them.
@@ -246,25 +248,25 @@ impl ManifestLoader<'_> {
     }
 
     /// Compares a root that only the base has with the new root that shares the most objects with it.
-    fn pair_renamed_roots(&self, roots: &mut BTreeMap<String, [LoadedSources; 2]>) {
-        let only_in = |side: usize| -> Vec<(String, BTreeSet<ObjectIdentity>)> {
+    fn pair_renamed_roots(&self, roots: &mut BTreeMap<String, Revisions<LoadedSources>>) {
+        let only_in = |side: Side| -> Vec<(String, BTreeSet<ObjectIdentity>)> {
             let roots = roots.iter().filter(|(_, sides)| {
-                self.base.is_some() && sides[1 - side].deployer_paths.is_empty()
+                self.base.is_some() && sides[side.other()].deployer_paths.is_empty()
             });
             roots
                 .map(|(root, sides)| (root.clone(), self.identities(&sides[side].manifests)))
                 .collect()
         };
-        let (mut added, removed) = (only_in(0), only_in(1));
+        let (mut added, removed) = (only_in(Side::New), only_in(Side::Old));
         for (old, objects) in removed {
             let overlaps = added
                 .iter()
                 .map(|(_, new)| new.intersection(&objects).count())
                 .zip(0..);
             if let Some((1.., index)) = overlaps.max()
-                && let Some([_, base]) = roots.remove(&old)
+                && let Some(former) = roots.remove(&old)
             {
-                roots.entry(added.remove(index).0).or_default()[1] = base;
+                roots.entry(added.remove(index).0).or_default().old = former.old;
             }
         }
     }
@@ -272,12 +274,12 @@ impl ManifestLoader<'_> {
     /// Returns the roots that are landscapes of their own, each with a unique name.
     fn find_conflicting(
         &self,
-        roots: &BTreeMap<String, [LoadedSources; 2]>,
+        roots: &BTreeMap<String, Revisions<LoadedSources>>,
     ) -> BTreeMap<String, String> {
-        let mut owners: BTreeMap<(usize, ObjectIdentity), BTreeSet<&str>> = BTreeMap::new();
+        let mut owners: BTreeMap<(Side, ObjectIdentity), BTreeSet<&str>> = BTreeMap::new();
         for (root, sides) in roots.iter().filter(|_| roots.len() > 1) {
-            for (side, loaded) in sides.iter().enumerate() {
-                for identity in self.identities(&loaded.manifests) {
+            for side in Side::BOTH {
+                for identity in self.identities(&sides[side].manifests) {
                     owners.entry((side, identity)).or_default().insert(root);
                 }
             }

@@ -15,6 +15,7 @@ use crate::base::config::file::NAME;
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::GROUP;
+use crate::base::revisions::Side;
 use crate::base::source::units::LandscapeUnits;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::host::paths::matches_patterns;
@@ -217,6 +218,12 @@ pub(super) struct OutputKey {
 pub(super) struct Revision<'a> {
     pub tree: &'a FileTree,
     pub is_head: bool,
+}
+
+impl Revision<'_> {
+    pub(super) fn side(self) -> Side {
+        if self.is_head { Side::New } else { Side::Old }
+    }
 }
 
 pub(super) struct ManifestLoader<'a> {

@@ -77,7 +77,7 @@ impl<'a> LandscapePreview<'a> {
         let mut options = self.reader.options().clone();
         options.landscapes.landscape = None;
         let reader = self.reader.with_options(&options);
-        Workspace::new((None, tree), &io.cwd, &reader, sources, io).load_rendered(&[String::new()])
+        Workspace::new(None, tree, &io.cwd, &reader, sources, io).load_rendered(&[String::new()])
     }
 
     /// Loads a landscape in which the `edited` files have new contents.
@@ -97,7 +97,7 @@ impl<'a> LandscapePreview<'a> {
         let mut sources = Sources::default();
         let mut loaded = match name.filter(|_| !self.reader.landscapes().is_empty()) {
             Some(name) => vec![
-                Workspace::new((None, &tree), &io.cwd, self.reader, &mut sources, io)
+                Workspace::new(None, &tree, &io.cwd, self.reader, &mut sources, io)
                     .load_named(name)?,
             ],
             None => self.discover(&tree, &mut sources, io)?,

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::LandscapeConfig;
+use crate::base::revisions::Revisions;
 use crate::sources::landscapes::content::ObjectIdentity;
 use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader};
@@ -45,7 +46,8 @@ impl ManifestLoader<'_> {
         let defined = self.identities(&successors);
         let mut unchanged = LoadedSources::default();
         unchanged.extend(&old);
-        let mut manifests = self.assemble(Some(landscape.name.clone()), [unchanged, old]);
+        let mut manifests =
+            self.assemble(Some(landscape.name.clone()), Revisions::new(old, unchanged));
         manifests
             .new
             .retain(|input| self.defines_only(*input, &defined));

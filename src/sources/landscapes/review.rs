@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
+use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
 use crate::check::suppress::{SuppressionIndex, SuppressionScope};
 use crate::ops::changed_files::{ChangedFile, FileDecision, PolicyChange};
@@ -19,7 +20,10 @@ impl ManifestLoader<'_> {
         let Some(base) = self.base_revision() else {
             return Vec::new();
         };
-        let inventories = [self.head_revision(), base].map(|revision| self.inventory(revision, ""));
+        let inventories = Revisions {
+            new: self.inventory(self.head_revision(), ""),
+            old: self.inventory(base, ""),
+        };
         let account = |path: &str| {
             let (decision, reason) = self.classify_file(path, &inventories, selected);
             let feeds = |inventory: &Rc<SourceInventory>| {
@@ -50,9 +54,10 @@ impl ManifestLoader<'_> {
     fn classify_file(
         &self,
         path: &str,
-        [head, base]: &[Rc<SourceInventory>; 2],
+        inventories: &Revisions<Rc<SourceInventory>>,
         selected: Option<&str>,
     ) -> (FileDecision, String) {
+        let (base, head) = (&inventories.old, &inventories.new);
         let checked = |reason: &str| (FileDecision::Checked, reason.to_owned());
         let unrelated = |reason: &str| (FileDecision::Unrelated, reason.to_owned());
         let cache = &self.cache;
@@ -94,12 +99,18 @@ impl ManifestLoader<'_> {
 
     /// Reports the changed configuration files other than those that were compared, since each one
     /// applies to the commands that run in its directory.
-    pub(crate) fn find_nested_configs(&self, compared: [Option<&str>; 2]) -> Vec<PolicyChange> {
+    pub(crate) fn find_nested_configs(
+        &self,
+        compared: Revisions<Option<&str>>,
+    ) -> Vec<PolicyChange> {
         let Some(base) = self.base else {
             return Vec::new();
         };
         let mut changes = Vec::new();
-        if let [Some(old), Some(new)] = compared
+        if let Revisions {
+            old: Some(old),
+            new: Some(new),
+        } = compared
             && old != new
         {
             let description = format!("applies in place of {}", self.display_name(old));
@@ -109,7 +120,7 @@ impl ManifestLoader<'_> {
             });
         }
         for path in self.head.changed_files(base) {
-            if split_path(path).1 == NAME && !compared.contains(&Some(path)) {
+            if split_path(path).1 == NAME && compared.iter().all(|file| *file != Some(path)) {
                 let verb = match (base.contains(path), self.head.contains(path)) {
                     (false, _) => "added",
                     (_, false) => "removed",

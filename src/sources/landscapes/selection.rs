@@ -63,8 +63,8 @@ pub(crate) fn select_landscapes(
         directories.extend(tree.relative_path(&cwd));
     }
     let mut sources = Sources::default();
-    let mut landscapes = Workspace::new((None, &tree), &cwd, reader, &mut sources, io)
-        .load_rendered(&directories)?;
+    let mut landscapes =
+        Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
     let (mut selected, mut other_paths) = (HashSet::new(), Vec::new());
     for (index, path) in absolute.iter().enumerate() {
         let files: Vec<FileId> = landscapes

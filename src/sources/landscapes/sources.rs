@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::sources::landscapes::deployers::find_configured;
 use crate::sources::landscapes::error::RenderError;
@@ -192,7 +193,7 @@ impl ManifestLoader<'_> {
     pub(crate) fn assemble(
         &mut self,
         name: Option<String>,
-        [mut new, old]: [LoadedSources; 2],
+        Revisions { old, mut new }: Revisions<LoadedSources>,
     ) -> LandscapeManifests {
         let units = self.compare_units(&old, &mut new);
         let repeated = self.find_repeated(&old.releases, &new.releases);

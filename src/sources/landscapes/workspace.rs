@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::pluralize;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
+use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
@@ -56,9 +57,9 @@ pub(crate) struct Workspace<'a> {
     /// The directory of the configuration file, or the root if the file is outside the tree.
     config_directory: String,
     /// The paths of the configuration file in the base and in the newer revision.
-    config_files: [Option<String>; 2],
+    config_files: Revisions<Option<String>>,
     /// The former and the current name of each renamed landscape.
-    renames: Vec<[String; 2]>,
+    renames: Vec<Revisions<String>>,
     /// The configuration file as of the base revision, with its text.
     pub base_config: Option<(Configuration, String)>,
 }
@@ -66,7 +67,8 @@ pub(crate) struct Workspace<'a> {
 impl<'a> Workspace<'a> {
     /// File names are shown relative to `display_root`.
     pub(crate) fn new(
-        (base, head): (Option<&'a FileTree>, &'a FileTree),
+        base: Option<&'a FileTree>,
+        head: &'a FileTree,
         display_root: &'a Path,
         reader: &'a InputReader<'a>,
         sources: &'a mut Sources,
@@ -109,7 +111,7 @@ impl<'a> Workspace<'a> {
             base_config: base
                 .zip(base_file.as_ref().or(config_file.as_ref()))
                 .map(|(base, path)| parse_config(base.read_lossy(path))),
-            config_files: [base_file, config_file.filter(|_| config.is_some())],
+            config_files: Revisions::new(base_file, config_file.filter(|_| config.is_some())),
             renames: Vec::new(),
         }
     }
@@ -178,17 +180,21 @@ impl<'a> Workspace<'a> {
         self.loader.note_undeployed_edits();
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
-        let [old, new] = &self.config_files;
+        let Revisions { old, new } = &self.config_files;
         let mut policy_changes = self
             .loader
-            .find_nested_configs([old.as_deref(), new.as_deref()]);
+            .find_nested_configs(Revisions::new(old.as_deref(), new.as_deref()));
         let file = self.loader.display_name(new.as_deref().unwrap_or(NAME));
-        policy_changes.extend(self.renames.iter().map(|[old, new]| PolicyChange {
-            file: file.clone(),
-            description: format!(
-                "the landscape `{old}` was renamed to `{new}`, and is compared with it"
-            ),
-        }));
+        policy_changes.extend(
+            self.renames
+                .iter()
+                .map(|Revisions { old, new }| PolicyChange {
+                    file: file.clone(),
+                    description: format!(
+                        "the landscape `{old}` was renamed to `{new}`, and is compared with it"
+                    ),
+                }),
+        );
         let selected = self.args.landscapes.landscape.as_deref();
         let mut deleted = Vec::new();
         for landscape in self
@@ -266,7 +272,7 @@ impl<'a> Workspace<'a> {
 
     /// Returns the directory of the base's configuration file.
     pub(crate) fn base_config_directory(&self) -> &str {
-        let file = self.config_files[0].as_deref();
+        let file = self.config_files.old.as_deref();
         file.map_or("", |file| split_path(file).0)
     }
 
@@ -320,8 +326,10 @@ impl<'a> Workspace<'a> {
         loader
             .resolve_failures(Some(&landscape.name), previous.is_none())
             .map_err(CliError::operation)?;
-        let mut manifests =
-            loader.assemble(Some(landscape.name.clone()), [new, old.unwrap_or_default()]);
+        let mut manifests = loader.assemble(
+            Some(landscape.name.clone()),
+            Revisions::new(old.unwrap_or_default(), new),
+        );
         let mut texts = manifests
             .new
             .iter()
@@ -333,7 +341,7 @@ impl<'a> Workspace<'a> {
                 landscape.name
             );
             loader.add_note(
-                self.config_files[1].as_deref().unwrap_or(NAME),
+                self.config_files.new.as_deref().unwrap_or(NAME),
                 EMPTY_LANDSCAPE,
                 message,
                 "",
@@ -344,7 +352,9 @@ impl<'a> Workspace<'a> {
     }
 
     fn load_previous(&mut self, base: Revision<'_>, landscape: &LandscapeConfig) -> LoadedSources {
-        let directory = self.config_files[0]
+        let directory = self
+            .config_files
+            .old
             .as_deref()
             .map_or("", |file| split_path(file).0);
         self.loader
@@ -401,7 +411,8 @@ impl<'a> Workspace<'a> {
         let mut definitions = self.base_config.as_mut()?.0.landscapes.iter_mut();
         let previous = definitions.find(|old| old.name == name)?;
         previous.name.clone_from(&landscape.name);
-        self.renames.push([name, landscape.name.clone()]);
+        self.renames
+            .push(Revisions::new(name, landscape.name.clone()));
         Some(previous.clone())
     }
 
@@ -415,8 +426,9 @@ impl<'a> Workspace<'a> {
                     .any(|parent| is_within(path, parent) && !is_hidden(&path[parent.len()..]))
         };
         let (loader, mut manifests) = (&mut self.loader, LandscapeManifests::default());
-        let sides = [&mut manifests.new, &mut manifests.old];
-        for (revision, inputs) in loader.revisions().into_iter().zip(sides) {
+        let mut sides = Revisions::new(&mut manifests.old, &mut manifests.new);
+        for revision in loader.revisions() {
+            let inputs = &mut *sides[revision.side()];
             let (tree, inventory) = (revision.tree, loader.inventory(revision, ""));
             let mut paths = tree.manifests_in("");
             paths.extend(
@@ -541,8 +553,9 @@ impl<'a> Workspace<'a> {
             .ignored
             .extend(others.filter(|path| !path.is_empty()));
         let mut context = LandscapeManifests::default();
-        let sides = [&mut context.new, &mut context.old];
-        for (revision, inputs) in loader.revisions().into_iter().zip(sides) {
+        let mut sides = Revisions::new(&mut context.old, &mut context.new);
+        for revision in loader.revisions() {
+            let inputs = &mut *sides[revision.side()];
             let mut files: Vec<&str> = tree_paths
                 .iter()
                 .flat_map(|path| revision.tree.manifests_in(path))

@@ -19,6 +19,7 @@ use crate::analysis::impact::{
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{Place, Span};
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{
@@ -55,7 +56,7 @@ impl<'s, 'a> ShootRevision<'s, 'a> {
 pub(crate) fn shoot_changes<'a>(
     old: ShootRevision<'_, 'a>,
     new: ShootRevision<'_, 'a>,
-    forecasters: Option<[&Forecaster<'_, 'a>; 2]>,
+    forecasters: Option<Revisions<&Forecaster<'_, 'a>>>,
 ) -> Vec<Change<'a>> {
     let (Some(previous), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
@@ -73,13 +74,13 @@ pub(crate) fn shoot_changes<'a>(
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| Some(*after.workers.get(fault.worker?)?.name))
         .collect();
-    let subjects = [(old.item, &before), (new.item, after)]
+    let subjects = Revisions::new((old.item, &before), (new.item, after))
         .map(|(item, shoot)| ForecastSubject { item, shoot });
     let mut comparison = ShootComparison {
-        revisions: [old, new],
-        manifests: [&previous, &written],
-        shoots: [&before, after],
-        clusters: [&before, after].map(Cluster::new),
+        revisions: Revisions::new(old, new),
+        manifests: Revisions::new(&previous, &written),
+        shoots: Revisions::new(&before, after),
+        clusters: Revisions::new(&before, after).map(Cluster::new),
         user: AffectedPool {
             region: *after.region,
             ..AffectedPool::whole(new.item)
@@ -88,14 +89,17 @@ pub(crate) fn shoot_changes<'a>(
         windows: forecasters.map(|forecasters| ShootWindows::new(forecasters, subjects)),
         changes: Vec::new(),
     };
-    let readable = ReadableShootParts::new([(old, &previous), (new, &written)]);
+    let readable = ReadableShootParts::new(Revisions::new((old, &previous), (new, &written)));
     comparison.compare_cluster_fields();
     if readable.pools {
         comparison.compare_auto_update();
         comparison.compare_node_count();
     }
     if readable.kubernetes {
-        comparison.compare_window([Component::ControlPlane; 2], [None, None]);
+        comparison.compare_window(
+            Revisions::both(Component::ControlPlane),
+            Revisions::default(),
+        );
     }
     comparison.compare_pools(&readable, &rejected);
     comparison.changes
@@ -160,14 +164,13 @@ fn format_image(worker: &Worker<'_>) -> Option<String> {
     )
 }
 
-/// Each array holds the old and the new revision.
 struct ShootComparison<'s, 'a> {
-    revisions: [ShootRevision<'s, 'a>; 2],
+    revisions: Revisions<ShootRevision<'s, 'a>>,
     /// The Shoots as written, which supply the locations.
-    manifests: [&'s Shoot<'a>; 2],
+    manifests: Revisions<&'s Shoot<'a>>,
     /// The Shoots after defaulting. Their pools have the same indexes as in `manifests`.
-    shoots: [&'s Shoot<'a>; 2],
-    clusters: [Cluster<'a>; 2],
+    shoots: Revisions<&'s Shoot<'a>>,
+    clusters: Revisions<Cluster<'a>>,
     /// The Shoot or pool that is being compared.
     user: AffectedPool<'a>,
     switches_profile: bool,
@@ -180,12 +183,12 @@ impl<'a> ShootComparison<'_, 'a> {
         &mut self,
         detail: ImpactDetail<'a>,
         causes: Vec<ImpactCause>,
-        values: [Option<ChangeValue>; 2],
-        places: [Option<Place>; 2],
+        values: Revisions<Option<ChangeValue>>,
+        places: Revisions<Option<Place>>,
     ) -> &mut Change<'a> {
         let mut change = Change::new(detail, causes);
-        [change.before, change.after] = values;
-        [change.old, change.new] = places;
+        (change.before, change.after) = (values.old, values.new);
+        (change.old, change.new) = (places.old, places.new);
         change.pools.push(self.user);
         let index = self.changes.len();
         self.changes.push(change);
@@ -195,15 +198,11 @@ impl<'a> ShootComparison<'_, 'a> {
     fn compare_field(
         &mut self,
         list: ImpactEntryKind,
-        texts: [Option<String>; 2],
-        spans: [Span; 2],
+        texts: Revisions<Option<String>>,
+        spans: Revisions<Span>,
     ) {
-        let name = texts
-            .iter()
-            .flatten()
-            .next_back()
-            .cloned()
-            .unwrap_or_default();
+        let name = texts.new.as_ref().or(texts.old.as_ref());
+        let name = name.cloned().unwrap_or_default();
         let values = texts.map(|text| text.map(ChangeValue::Text));
         self.compare_entry(ImpactEntry::new(list, name), values, spans);
     }
@@ -211,11 +210,11 @@ impl<'a> ShootComparison<'_, 'a> {
     fn compare_entry(
         &mut self,
         entry: ImpactEntry<'a>,
-        values: [Option<ChangeValue>; 2],
-        spans: [Span; 2],
+        values: Revisions<Option<ChangeValue>>,
+        spans: Revisions<Span>,
     ) {
-        if values[0] != values[1] {
-            let places = [0, 1].map(|side| self.revisions[side].place(spans[side]));
+        if values.is_changed() {
+            let places = Revisions::from_fn(|side| self.revisions[side].place(spans[side]));
             let causes = vec![ImpactCause::ChangedShoot];
             let change = self.add(ImpactDetail::Changed, causes, values, places);
             change.entry = Some(entry);
@@ -244,7 +243,7 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Compares `maintenance.autoUpdate`.
     fn compare_auto_update(&mut self) {
-        let values = self.clusters.each_ref().map(|cluster| {
+        let values = self.clusters.as_ref().map(|cluster| {
             let kubernetes = cluster.auto_update.kubernetes;
             let images = cluster.auto_update.images && !cluster.pools.is_empty();
             (kubernetes || images).then_some(ChangeValue::AutoUpdate { kubernetes, images })
@@ -258,10 +257,10 @@ impl<'a> ShootComparison<'_, 'a> {
     fn compare_node_count(&mut self) {
         let limits = (self.revisions).map(|revision| *revision.profile?.spec().max_nodes_total);
         let counts = self.shoots.map(minimum_node_count);
-        if counts[0] == counts[1] || limits == [None, None] {
+        if !counts.is_changed() || limits == Revisions::both(None) {
             return;
         }
-        let values = [0, 1].map(|side| {
+        let values = Revisions::from_fn(|side| {
             Some(ChangeValue::Text(match limits[side] {
                 Some(limit) => format!("at least {} nodes of {limit}", counts[side]),
                 None => format!("at least {} nodes", counts[side]),
@@ -274,26 +273,30 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Matches the pools by name. `rejected` names those that the API server rejects.
     fn compare_pools(&mut self, readable: &ReadableShootParts<'a>, rejected: &BTreeSet<&str>) {
-        let [old_pools, pools] = self.shoots.map(index_workers);
+        let Revisions {
+            old: old_pools,
+            new: pools,
+        } = self.shoots.map(index_workers);
         for (name, &index) in &old_pools {
             if readable.pools && !pools.contains_key(name) {
-                self.add_unpaired_pool(ImpactDetail::Removed, 0, index);
+                self.add_unpaired_pool(ImpactDetail::Removed, Side::Old, index);
             }
         }
         for (&name, &index) in &pools {
             let Some(&previous) = old_pools.get(name) else {
                 if readable.pools {
-                    self.add_unpaired_pool(ImpactDetail::Added, 1, index);
+                    self.add_unpaired_pool(ImpactDetail::Added, Side::New, index);
                 }
                 continue;
             };
             self.user.pool = name;
-            let indexes = [previous, index];
+            let indexes = Revisions::new(previous, index);
             let [workers, written] = [self.shoots, self.manifests]
-                .map(|shoots| [0, 1].map(|side| &shoots[side].workers[indexes[side]]));
+                .map(|shoots| Revisions::from_fn(|side| &shoots[side].workers[indexes[side]]));
             self.compare_pool_fields(workers, written);
             if readable.has_pool(name) {
-                let places = [0, 1].map(|side| self.revisions[side].place(written[side].name.span));
+                let places =
+                    Revisions::from_fn(|side| self.revisions[side].place(written[side].name.span));
                 let is_rejected = rejected.contains(name);
                 self.compare_selection(workers, places, is_rejected);
                 // A rejected pool is never maintained.
@@ -319,7 +322,11 @@ impl<'a> ShootComparison<'_, 'a> {
         })
     }
 
-    fn compare_pool_fields(&mut self, workers: [&Worker<'a>; 2], written: [&Worker<'a>; 2]) {
+    fn compare_pool_fields(
+        &mut self,
+        workers: Revisions<&Worker<'a>>,
+        written: Revisions<&Worker<'a>>,
+    ) {
         let zones = workers.map(|worker| {
             let zones: Vec<_> = worker.zones.iter().map(|zone| zone.value).collect();
             non_empty(&zones.join(", "))
@@ -332,9 +339,13 @@ impl<'a> ShootComparison<'_, 'a> {
         // A pool inherits the control plane's version. If it does so in both revisions, only the
         // control plane's change is reported.
         let kubernetes = match workers.map(Worker::kubernetes_version) {
-            [None, None] => [None, None],
-            own => [0, 1]
-                .map(|side| non_empty(*own[side].unwrap_or(self.shoots[side].kubernetes_version))),
+            Revisions {
+                old: None,
+                new: None,
+            } => Revisions::default(),
+            own => Revisions::from_fn(|side| {
+                non_empty(*own[side].unwrap_or(self.shoots[side].kubernetes_version))
+            }),
         };
         let volume_types = workers.map(|worker| non_empty(*worker.volume_type()?));
         for (list, texts) in [
@@ -354,10 +365,10 @@ impl<'a> ShootComparison<'_, 'a> {
         }
     }
 
-    /// Reports a pool that only the old revision (`side` 0) or only the new one has.
-    fn add_unpaired_pool(&mut self, detail: ImpactDetail<'a>, side: usize, index: usize) {
+    /// Reports a pool that only the revision `side` has.
+    fn add_unpaired_pool(&mut self, detail: ImpactDetail<'a>, side: Side, index: usize) {
         let worker = &self.shoots[side].workers[index];
-        let (mut values, mut places) = ([None, None], [None, None]);
+        let (mut values, mut places) = (Revisions::default(), Revisions::default());
         values[side] = Some(ChangeValue::Text(match format_image(worker) {
             Some(image) => format!("{} with {image}", *worker.machine_type),
             None => (*worker.machine_type).to_owned(),
@@ -385,19 +396,20 @@ impl<'a> ShootComparison<'_, 'a> {
     /// server rejects the new pool.
     fn compare_selection(
         &mut self,
-        workers: [&Worker<'a>; 2],
-        places: [Option<Place>; 2],
+        workers: Revisions<&Worker<'a>>,
+        places: Revisions<Option<Place>>,
         is_rejected: bool,
     ) {
-        let [Some(old), Some(new)] = self.revisions.map(|revision| revision.profile) else {
+        let (Some(old), Some(new)) = (self.revisions.old.profile, self.revisions.new.profile)
+        else {
             return;
         };
         let select =
-            |profile, side: usize| select_pool_image(profile, self.shoots[side], workers[side]);
-        let (was, is) = (select(old, 0), select(new, 1));
+            |profile, side: Side| select_pool_image(profile, self.shoots[side], workers[side]);
+        let (was, is) = (select(old, Side::Old), select(new, Side::New));
         // What the pool would get if only the Shoot, or only the profile, changed.
-        let (by_shoot, by_profile) = (select(old, 1), select(new, 0));
-        let region = *self.shoots[1].region;
+        let (by_shoot, by_profile) = (select(old, Side::New), select(new, Side::Old));
+        let region = *self.shoots.new.region;
         let impossible = ImpactDetail::Impossible {
             refusal: is_rejected.then_some(RejectionScope::Change),
             gone: false,
@@ -407,15 +419,19 @@ impl<'a> ShootComparison<'_, 'a> {
             (false, false) => {}
             (false, true) if is_rejected => {}
             (true, true) if is_rejected => {
-                changes.push((impossible, vec![ImpactCause::ChangedShoot], [None, None]));
+                changes.push((
+                    impossible,
+                    vec![ImpactCause::ChangedShoot],
+                    Revisions::default(),
+                ));
             }
             (true, false) => {
                 let causes = self.attribute(!by_shoot.is_compatible, !by_profile.is_compatible);
-                changes.push((impossible, causes, [None, None]));
+                changes.push((impossible, causes, Revisions::default()));
             }
             (false, true) => {
                 let causes = self.attribute(by_shoot.is_compatible, by_profile.is_compatible);
-                changes.push((ImpactDetail::Compatible, causes, [None, None]));
+                changes.push((ImpactDetail::Compatible, causes, Revisions::default()));
             }
             (true, true) => {
                 if was.flavor != is.flavor {
@@ -423,7 +439,11 @@ impl<'a> ShootComparison<'_, 'a> {
                         by_shoot.flavor != was.flavor,
                         by_profile.flavor != was.flavor,
                     );
-                    changes.push((ImpactDetail::Flavor, causes, [was.flavor, is.flavor]));
+                    changes.push((
+                        ImpactDetail::Flavor,
+                        causes,
+                        Revisions::new(was.flavor, is.flavor),
+                    ));
                 }
                 if was.artifact != is.artifact {
                     let causes = self.attribute(
@@ -440,25 +460,24 @@ impl<'a> ShootComparison<'_, 'a> {
                         Some(missing) => ImpactDetail::NoArtifact(missing, moves),
                         None => ImpactDetail::Artifact(moves),
                     };
-                    changes.push((detail, causes, [None, None]));
+                    changes.push((detail, causes, Revisions::default()));
                 }
             }
         }
         let machines = workers.map(|worker| (*worker.machine_type, format_image(worker)));
-        let image =
-            (workers[1].image).map(|image| (*image.name, image.version.unwrap_or_default()));
+        let image = workers
+            .new
+            .image
+            .map(|image| (*image.name, image.version.unwrap_or_default()));
         for (detail, causes, values) in changes {
             let is_impossible = matches!(detail, ImpactDetail::Impossible { .. });
             // This pool keeps its machine type and image, so the impact is reported with the
             // profile.
-            if machines[0] == machines[1]
-                && !is_impossible
-                && causes == [ImpactCause::ChangedProfile]
-            {
+            if !machines.is_changed() && !is_impossible && causes == [ImpactCause::ChangedProfile] {
                 continue;
             }
             let change = self.add(detail, causes, values, places);
-            change.machine_types.push(*workers[1].machine_type);
+            change.machine_types.push(*workers.new.machine_type);
             change.images.extend(image);
             if !change.moves().is_empty() {
                 change.regions.push(region);

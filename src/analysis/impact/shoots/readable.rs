@@ -7,6 +7,7 @@ use crate::analysis::impact::shoots::ShootRevision;
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
+use crate::base::revisions::Revisions;
 
 /// The parts of a Shoot that are readable in both revisions.
 pub(super) struct ReadableShootParts<'a> {
@@ -20,7 +21,7 @@ pub(super) struct ReadableShootParts<'a> {
 
 impl<'a> ReadableShootParts<'a> {
     /// Takes both revisions of the Shoot before defaulting.
-    pub(crate) fn new(sides: [(ShootRevision<'_, 'a>, &Shoot<'a>); 2]) -> Self {
+    pub(crate) fn new(sides: Revisions<(ShootRevision<'_, 'a>, &Shoot<'a>)>) -> Self {
         let list = FieldPath::from("spec.provider.workers");
         let kubernetes = FieldPath::from("spec.kubernetes");
         let mut parts = Self {

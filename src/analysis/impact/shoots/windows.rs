@@ -5,30 +5,31 @@ use std::cell::OnceCell;
 use super::ShootComparison;
 use crate::analysis::forecast::{Component, ForecastSubject, Forecaster, NextWindow};
 use crate::analysis::impact::updates::describe_update;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Place;
 
 /// The next window of each revision of a Shoot under each revision of its profile, computed on
-/// first use. The arrays hold the old and the new revision.
+/// first use.
 pub(super) struct ShootWindows<'s, 'a> {
-    forecasters: [&'s Forecaster<'s, 'a>; 2],
-    subjects: [ForecastSubject<'s, 'a>; 2],
+    forecasters: Revisions<&'s Forecaster<'s, 'a>>,
+    subjects: Revisions<ForecastSubject<'s, 'a>>,
     /// By profile and Shoot.
-    windows: [[OnceCell<Option<NextWindow<'s, 'a>>>; 2]; 2],
+    windows: Revisions<Revisions<OnceCell<Option<NextWindow<'s, 'a>>>>>,
 }
 
 impl<'s, 'a> ShootWindows<'s, 'a> {
     pub(super) fn new(
-        forecasters: [&'s Forecaster<'s, 'a>; 2],
-        subjects: [ForecastSubject<'s, 'a>; 2],
+        forecasters: Revisions<&'s Forecaster<'s, 'a>>,
+        subjects: Revisions<ForecastSubject<'s, 'a>>,
     ) -> Self {
         Self {
             forecasters,
             subjects,
-            windows: Default::default(),
+            windows: Revisions::default(),
         }
     }
 
-    fn get(&self, profile: usize, shoot: usize) -> Option<&NextWindow<'s, 'a>> {
+    fn get(&self, profile: Side, shoot: Side) -> Option<&NextWindow<'s, 'a>> {
         let forecast = || self.forecasters[profile].forecast_next_window(self.subjects[shoot]);
         self.windows[profile][shoot].get_or_init(forecast).as_ref()
     }
@@ -39,22 +40,29 @@ impl<'a> ShootComparison<'_, 'a> {
     /// `components` identifies the version in both revisions.
     pub(super) fn compare_window(
         &mut self,
-        components: [Component; 2],
-        places: [Option<Place>; 2],
+        components: Revisions<Component>,
+        places: Revisions<Option<Place>>,
     ) {
         let Some(windows) = &self.windows else {
             return;
         };
-        let compare = |profile, shoot: usize| {
-            let (old, new) = (windows.get(0, 0)?, windows.get(profile, shoot)?);
-            new.compare(components[shoot], old, components[0])
+        let compare = |profile, shoot: Side| {
+            let (old, new) = (
+                windows.get(Side::Old, Side::Old)?,
+                windows.get(profile, shoot)?,
+            );
+            new.compare(components[shoot], old, components.old)
         };
-        let Some(update) = compare(1, 1).filter(|update| update.new.is_some()) else {
+        let Some(update) = compare(Side::New, Side::New).filter(|update| update.new.is_some())
+        else {
             return;
         };
         let mut change = describe_update(&update);
-        change.causes = self.attribute(compare(0, 1).is_some(), compare(1, 0).is_some());
-        [change.old, change.new] = places;
+        change.causes = self.attribute(
+            compare(Side::Old, Side::New).is_some(),
+            compare(Side::New, Side::Old).is_some(),
+        );
+        (change.old, change.new) = (places.old, places.new);
         change.pools.push(self.user);
         if change.missing().is_some() {
             change.regions.push(self.user.region);

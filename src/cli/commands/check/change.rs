@@ -7,13 +7,14 @@ use super::args::{CheckArgs, CheckFormat};
 use super::exports::ExportComparison;
 use super::output;
 use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
 use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
-use crate::ops::changed_files::{ChangeReview, ChangedFile, FileDecision, PolicyChange};
+use crate::ops::changed_files::{ChangeReview, ChangedFile, FileDecision};
 use crate::ops::check::UnreadFile;
-use crate::ops::check::policy::describe_config_changes;
+use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
 use crate::sources::exports::ExportRequest;
 use crate::sources::landscapes::Workspace;
 use crate::sources::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
@@ -88,8 +89,8 @@ impl LoadedChange {
             are_complete: true,
             ..RevisionManifests::default()
         };
-        let trees = (Some(&old), &new);
-        let mut workspace = Workspace::new(trees, &cwd, reader, &mut revisions.sources, io);
+        let mut workspace =
+            Workspace::new(Some(&old), &new, &cwd, reader, &mut revisions.sources, io);
         let plan = reader.exports();
         let deleted = ExportComparison::new(&old, &new, plan, &workspace, &cwd).list_deleted();
         workspace.ignore_paths(deleted);
@@ -115,32 +116,26 @@ impl LoadedChange {
         output::reject_overwriting_inputs(destinations, &old, &cwd)?;
 
         let config_name = reader.config().map_or(NAME, |config| config.name());
-        let mut add_policy_change = |file: &str, description: String| {
-            let file = file.to_owned();
-            review
-                .policy_changes
-                .push(PolicyChange { file, description });
-        };
-        if let Some((_, old_text)) = &base_config {
-            let new_text = reader.config().map_or("", |config| config.text());
-            for change in describe_config_changes(old_text, new_text) {
-                add_policy_change(config_name, change);
-            }
-        }
-        if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
-            && new
-                .locate(&path, &cwd)
-                .is_some_and(|path| !old.is_unchanged(&new, &path))
-        {
-            let message = "the baseline of accepted findings changed".to_owned();
-            add_policy_change(&path.to_string_lossy(), message);
-        }
         let edited = export_change.policy_changes.first();
         let base_exports = export_change.base_requests.map(|requests| BaseExports {
             requests,
             edited_file: edited.map_or(config_name, |change| &change.file).to_owned(),
         });
-        review.policy_changes.extend(export_change.policy_changes);
+        let config_text = reader.config().map_or("", |config| config.text());
+        let is_changed = |path: &&Path| {
+            new.locate(path, &cwd)
+                .is_some_and(|path| !old.is_unchanged(&new, &path))
+        };
+        let baseline = baseline::configured_path(&args.settings, reader.config(), &cwd);
+        let edits = PolicyEdits {
+            config_name,
+            config: base_config
+                .as_ref()
+                .map(|(_, text)| Revisions::new(text.as_str(), config_text)),
+            baseline: baseline.as_deref().filter(is_changed),
+            exports: export_change.policy_changes,
+        };
+        review.policy_changes.extend(list_policy_changes(edits));
         let base_settings = base_config.filter(|(_, text)| !text.is_empty());
         Ok(Self {
             unread_files: find_unread_files(&review, &revisions, &new, reader, &cwd),

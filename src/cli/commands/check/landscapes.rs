@@ -12,7 +12,7 @@ use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::Definitions;
-use crate::ops::check::{CheckRequest, UnreadFile, check_change};
+use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::ops::diff::{DryRunRequest, ServerDryRun};
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
@@ -92,16 +92,16 @@ impl LandscapeCheck<'_> {
                 dry_run: dry_run.as_ref(),
             };
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
-            check_change(request, |comparison, findings| {
-                if let Some(results) = &findings.dry_run {
-                    report.add_dry_run(results);
-                }
-                let files = findings.list_neighbor_files();
-                neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
-                let mut assessment = findings.assess(comparison, sources, policy);
-                assessment.add_duplicates(duplicates);
-                report.add_landscape(&assessment, sources)
-            })?;
+            let mut storage = CheckStorage::default();
+            let (comparison, findings) = check_change(request, &mut storage);
+            if let Some(results) = &findings.dry_run {
+                report.add_dry_run(results);
+            }
+            let files = findings.list_neighbor_files();
+            neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
+            let mut assessment = findings.assess(&comparison, sources, policy);
+            assessment.add_duplicates(duplicates);
+            report.add_landscape(&assessment, sources)?;
             if let Some(failure) = dry_run.as_ref().and_then(ServerDryRun::take_failure) {
                 return Err(failure.into());
             }

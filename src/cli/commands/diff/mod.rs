@@ -10,7 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{ChangeState, Revisions, compare_revisions};
+use crate::ops::diff::{ChangeState, ComparisonStorage, ParsedRevisions, compare_revisions};
 use crate::ops::maintain;
 use crate::output::pages;
 use crate::output::views::diff::{ChangeReport, DiffReport};
@@ -47,7 +47,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
     }
     for_each_landscape(&landscapes, io, &mut |loaded, io| {
         let (sources, settings) = (&loaded.sources, &loaded.settings);
-        let revisions = Revisions {
+        let revisions = ParsedRevisions {
             sources,
             old: parse_files(sources, &loaded.old),
             new: parse_files(sources, &loaded.primary),
@@ -64,10 +64,10 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
             deny_unknown: args.deny_unchecked,
             is_complete,
         };
-        compare_revisions(revisions, settings, |comparison| {
-            let assessment = Assessment::new(comparison, sources, policy, exit);
-            report_assessment(args, &assessment, sources, io)
-        })
+        let mut storage = ComparisonStorage::default();
+        let comparison = compare_revisions(revisions, settings, &mut storage);
+        let assessment = Assessment::new(&comparison, sources, policy, exit);
+        report_assessment(args, &assessment, sources, io)
     })
 }
 

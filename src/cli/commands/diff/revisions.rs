@@ -75,7 +75,8 @@ impl DiffInputs {
             selected.push(path);
         }
         let mut workspace = Workspace::new(
-            (Some(&old), &new),
+            Some(&old),
+            &new,
             &repository.root,
             reader,
             &mut self.revisions.sources,
@@ -129,7 +130,8 @@ impl DiffInputs {
         let mut manifests = LandscapeManifests::default();
         if let Some([old, new]) = &trees {
             let mut workspace = Workspace::new(
-                (Some(old), new),
+                Some(old),
+                new,
                 &cwd,
                 reader,
                 &mut self.revisions.sources,

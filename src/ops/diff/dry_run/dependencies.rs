@@ -15,8 +15,8 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::check::apply::{ObjectChange, Store, is_rejection, simulate_changes};
-use crate::ops::diff::PairedRevisions;
 use crate::ops::diff::objects::ObjectPair;
+use crate::ops::diff::pairing::PairedRevisions;
 
 /// The kinds that a Shoot refers to by name.
 const NAMED_KINDS: [&str; 8] = [
@@ -79,9 +79,9 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         settings: &'a Settings,
     ) -> Self {
         let key = |object: InputObject<'a>| (object.kind, object.namespace, object.name);
-        let old = paired.old.files[0].iter().flat_map(list_objects);
+        let old = paired.old.files.iter().flat_map(list_objects);
         let old: HashMap<_, _> = old.map(|object| (key(object), object)).collect();
-        let new = paired.new.files[0].iter().flat_map(list_objects);
+        let new = paired.new.files.iter().flat_map(list_objects);
         let others = new.filter_map(|object| {
             let old = old.get(&key(object)).copied();
             // The labels of other kinds, such as Seeds, may take part in admission.
@@ -115,7 +115,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
             };
             let changes: Vec<_> = self.changes.iter().map(keep_kind).collect();
             let store = Store::new(self.paired.sources, self.settings)
-                .with_projects(&self.paired.old.landscapes);
+                .with_projects(&[self.paired.old.objects, self.paired.old.context]);
             let results = simulate_changes(store, &changes, self.exports, false).objects;
             let results = results.iter().map(|result| {
                 let rejections = result.findings.iter().filter(|error| is_rejection(error));
@@ -199,9 +199,8 @@ impl<'d, 'a> Dependencies<'d, 'a> {
             return Vec::new();
         };
         let is_child = profile.0 == ObjectKind::NamespacedCloudProfile;
-        let landscapes = self.paired.new.landscapes.into_iter().filter(|_| is_child);
-        let mut items = landscapes.flat_map(|landscape| &landscape.items);
-        let child = items.find(|item| item.key() == profile);
+        let child = is_child.then(|| self.paired.new.items().find(|item| item.key() == profile));
+        let child = child.flatten();
         let parent = child.and_then(find_profile_key);
         [profile].into_iter().chain(parent).collect()
     }

@@ -17,7 +17,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::objects::ObjectPair;
-use super::{ChangedObject, ObjectDetails, PairedRevisions};
+use super::pairing::PairedRevisions;
+use super::{ChangedObject, ObjectDetails};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Settings;
 use crate::base::coverage::NO_DRY_RUN;
@@ -315,7 +316,7 @@ impl ObjectReview<'_, '_> {
         let own = self.item.cursor().span();
         let is_changed = |place: Place| {
             let is_own = place.file == self.item.file && own.to(place.span) == own;
-            let mut changed = self.paired.new.files[0].iter();
+            let mut changed = self.paired.new.files.iter();
             !is_own && changed.any(|file| file.file == place.file)
         };
         self.neighbor_rejections

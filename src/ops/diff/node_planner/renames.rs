@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 
 use crate::base::model::shoot::Shoot;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::gardener::nodes::ShootState;
 use crate::ops::diff::{ShootEvent, ShootPlan};
@@ -13,7 +14,7 @@ use crate::ops::diff::{ShootEvent, ShootPlan};
 pub(super) fn find_renamed_pools<'a>(
     old: &ShootState<'a>,
     new: &ShootState<'a>,
-) -> Vec<[String; 2]> {
+) -> Vec<Revisions<String>> {
     let [removed, added] = [(old, new), (new, old)].map(|(shoot, other)| {
         let names: HashSet<&str> = other.pools.iter().map(|pool| pool.name).collect();
         let pools = shoot.pools.iter();
@@ -21,7 +22,7 @@ pub(super) fn find_renamed_pools<'a>(
             .filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name))
             .collect::<Vec<_>>()
     });
-    let pairs = pair_by_keys([removed, added], 3, |pool, pass| {
+    let pairs = pair_by_keys(removed, added, 3, |pool, pass| {
         (
             (pass < 2).then_some(pool.machine_type),
             (pass == 0).then(|| pool.zones.clone()),
@@ -35,7 +36,10 @@ pub(super) fn find_renamed_pools<'a>(
 
 /// Pairs each removed Shoot with an added one in the same region that has the same pool names and
 /// the same name or namespace, or that takes its place in a file.
-pub(super) fn find_renamed_shoots(shoots: &[ShootPlan<'_>], sources: &Sources) -> Vec<[usize; 2]> {
+pub(super) fn find_renamed_shoots(
+    shoots: &[ShootPlan<'_>],
+    sources: &Sources,
+) -> Vec<Revisions<usize>> {
     let select = |is_selected: fn(&ShootEvent) -> bool| -> Vec<_> {
         (0..shoots.len())
             .filter(|index| is_selected(&shoots[*index].event))
@@ -43,7 +47,7 @@ pub(super) fn find_renamed_shoots(shoots: &[ShootPlan<'_>], sources: &Sources) -
     };
     let removed = select(|event| matches!(event, ShootEvent::Deleted(_)));
     let added = select(|event| matches!(event, ShootEvent::Created));
-    pair_by_keys([removed, added], 3, |index, pass| {
+    pair_by_keys(removed, added, 3, |index, pass| {
         let plan = &shoots[index];
         let (shoot, meta) = (Shoot::read(plan.item.cursor()), &plan.item.object.meta);
         let pools = || shoot.workers.iter().map(|worker| *worker.name).collect();
@@ -58,10 +62,11 @@ pub(super) fn find_renamed_shoots(shoots: &[ShootPlan<'_>], sources: &Sources) -
 
 /// Pairs removed and added items that have equal keys, in passes from the strictest key on.
 fn pair_by_keys<T: Copy, K: Eq + Hash>(
-    [mut removed, mut added]: [Vec<T>; 2],
+    mut removed: Vec<T>,
+    mut added: Vec<T>,
     passes: usize,
     key: impl Fn(T, usize) -> K,
-) -> Vec<[T; 2]> {
+) -> Vec<Revisions<T>> {
     let mut pairs = Vec::new();
     for pass in 0..passes {
         if removed.is_empty() || added.is_empty() {
@@ -80,7 +85,7 @@ fn pair_by_keys<T: Copy, K: Eq + Hash>(
                 .get_mut(&key(*old, pass))
                 .and_then(VecDeque::pop_front);
             let new = index.and_then(|index| unpaired[index].take());
-            pairs.extend(new.map(|new| [*old, new]));
+            pairs.extend(new.map(|new| Revisions::new(*old, new)));
             new.is_none()
         });
         added = unpaired.into_iter().flatten().collect();

@@ -14,6 +14,7 @@ use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
+use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::check::apply::KeptFields;
@@ -54,7 +55,7 @@ struct Candidate<'a> {
 }
 
 /// The old and the new revision of each changed profile.
-type ChangedProfiles<'a> = HashMap<ObjectId<'a>, [&'a DecodedObject<'a>; 2]>;
+type ChangedProfiles<'a> = HashMap<ObjectId<'a>, Revisions<&'a DecodedObject<'a>>>;
 
 type Catalogs<'m> = HashMap<ObjectId<'m>, ProfileCatalog<'m>>;
 
@@ -70,8 +71,8 @@ pub(super) fn plan_shoots<'a>(
     let changed_profiles: ChangedProfiles<'a> = pairs
         .iter()
         .filter_map(ObjectPair::selected_update)
-        .filter(|[_, new]| !is_shoot(new))
-        .map(|[old, new]| (new.object_id(), [old, new]))
+        .filter(|update| !is_shoot(update.new))
+        .map(|update| (update.new.object_id(), update))
         .collect();
     if !changed_profiles.is_empty() {
         candidates.extend(find_reached_shoots(pairs, &changed_profiles, revisions));
@@ -90,10 +91,10 @@ pub(super) fn plan_shoots<'a>(
             && !item.object.meta.is_deleted()
             && !rejected.contains(&(item.file, item.object.qualified()))
     });
-    let profiles = [0, 1].map(|side| {
+    let profiles = Revisions::from_fn(|side| {
         let shoots = candidates
             .iter()
-            .filter_map(|shoot| [shoot.old, shoot.new][side]);
+            .filter_map(|shoot| Revisions::new(shoot.old, shoot.new)[side]);
         let mut seen = HashSet::new();
         shoots
             .filter_map(|shoot| shoot.profile)
@@ -102,7 +103,7 @@ pub(super) fn plan_shoots<'a>(
             .collect::<Vec<_>>()
     });
     let now = revisions.settings.now;
-    let catalogs: [Catalogs<'_>; 2] = profiles.each_ref().map(|profiles| {
+    let catalogs: Revisions<Catalogs<'_>> = profiles.as_ref().map(|profiles| {
         let catalogs = profiles.iter().map(|(profile, matcher)| {
             let release = profile.item.release();
             let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
@@ -132,15 +133,17 @@ fn is_shoot(item: &DecodedObject<'_>) -> bool {
 
 fn build_candidate<'a>(
     item: &'a DecodedObject<'a>,
-    manifests: [Option<&'a DecodedObject<'a>>; 2],
+    manifests: Revisions<Option<&'a DecodedObject<'a>>>,
     scope: ComparisonScope,
     revisions: &'a ComparedRevisions<'a>,
 ) -> Candidate<'a> {
-    let stored = manifests[1].and_then(|new| revisions.stored_shoots.get(&new.object_id()));
+    let stored = manifests
+        .new
+        .and_then(|new| revisions.stored_shoots.get(&new.object_id()));
     // A placeholder can be compared with the old manifest, but not with a stored value.
     let stored =
-        stored.filter(|_| manifests[0].is_none() || first_unreadable_field(item).is_none());
-    let [old, new] = [0, 1].map(|side| {
+        stored.filter(|_| manifests.old.is_none() || first_unreadable_field(item).is_none());
+    let Revisions { old, new } = Revisions::from_fn(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
         let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
         Some(ShootRevision {
@@ -150,7 +153,7 @@ fn build_candidate<'a>(
     });
     Candidate {
         item,
-        old_manifest: manifests[0],
+        old_manifest: manifests.old,
         old,
         new,
         scope,
@@ -167,13 +170,20 @@ fn find_changed_shoots<'a>(
         let requests = match pair.state {
             ChangeState::Same => continue,
             // To the API server, an object with a different name is a new object.
-            ChangeState::Renamed => vec![[pair.old, None], [None, pair.new]],
-            _ => vec![[pair.old, pair.new]],
+            ChangeState::Renamed => vec![
+                Revisions::new(pair.old, None),
+                Revisions::new(None, pair.new),
+            ],
+            _ => vec![Revisions::new(pair.old, pair.new)],
         };
-        for [old, new] in requests {
-            if let Some(item) = new.or(old).filter(|item| is_shoot(item)) {
+        for manifests in requests {
+            if let Some(item) = manifests
+                .new
+                .or(manifests.old)
+                .filter(|item| is_shoot(item))
+            {
                 let scope = ComparisonScope::Everything;
-                candidates.push(build_candidate(item, [old, new], scope, revisions));
+                candidates.push(build_candidate(item, manifests, scope, revisions));
             }
         }
     }
@@ -199,9 +209,9 @@ fn find_reached_shoots<'a>(
     profiles: &ChangedProfiles<'a>,
     revisions: &'a ComparedRevisions<'a>,
 ) -> Vec<Candidate<'a>> {
-    let changes_settings = profiles
-        .values()
-        .any(|[old, new]| node_settings(old, None).differs_from(&node_settings(new, None)));
+    let changes_settings = profiles.values().any(|Revisions { old, new }| {
+        node_settings(old, None).differs_from(&node_settings(new, None))
+    });
     let is_reapplied = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
     let resolves_again = |shoot: &DecodedObject<'_>| {
         is_reapplied
@@ -215,7 +225,9 @@ fn find_reached_shoots<'a>(
     let scope = ComparisonScope::Profile;
     shoots
         .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
-        .map(|(old, new)| build_candidate(new, [Some(old), Some(new)], scope, revisions))
+        .map(|(old, new)| {
+            build_candidate(new, Revisions::new(Some(old), Some(new)), scope, revisions)
+        })
         .collect()
 }
 
@@ -275,7 +287,7 @@ impl<'a> ShootRevision<'a> {
 
 fn plan_shoot<'a: 'm, 'm>(
     shoot: &Candidate<'a>,
-    catalogs: &[Catalogs<'m>; 2],
+    catalogs: &Revisions<Catalogs<'m>>,
     revisions: &ComparedRevisions<'_>,
 ) -> Option<ShootPlan<'a>> {
     let mut plan = ShootPlan {
@@ -294,7 +306,10 @@ fn plan_shoot<'a: 'm, 'm>(
     let export = stored.filter(|stored| stored.is_stored_state(revisions.sources));
     match (shoot.old, shoot.new) {
         (Some(old), Some(new)) => {
-            let [before, after] = updated_states(shoot, [old, new], catalogs, revisions);
+            let Revisions {
+                old: before,
+                new: after,
+            } = updated_states(shoot, Revisions::new(old, new), catalogs, revisions);
             plan.pools = compare_pools(&before, &after, shoot.scope);
             if before.is_hibernated() == after.is_hibernated() {
                 remove_unsized_pools(&mut plan.pools, new.content);
@@ -389,12 +404,12 @@ impl<'a> Candidate<'a> {
 /// Defaults both revisions of a Shoot as the API server does in an update.
 fn updated_states<'m>(
     shoot: &Candidate<'_>,
-    [old, new]: [ShootRevision<'m>; 2],
-    catalogs: &[Catalogs<'m>; 2],
+    Revisions { old, new }: Revisions<ShootRevision<'m>>,
+    catalogs: &Revisions<Catalogs<'m>>,
     revisions: &ComparedRevisions<'_>,
-) -> [ShootState<'m>; 2] {
+) -> Revisions<ShootState<'m>> {
     let [stored, sent] = [old, new].map(|side| Shoot::read(side.content.cursor()));
-    let profiles = [old.catalog(&catalogs[0]), new.catalog(&catalogs[1])];
+    let profiles = Revisions::new(old.catalog(&catalogs.old), new.catalog(&catalogs.new));
     // An apply deletes a version that the previous manifest had, so the highest one is selected.
     let omits_version =
         |manifest: &DecodedObject<'_>| Shoot::read(manifest.cursor()).kubernetes_version.is_empty();
@@ -408,12 +423,12 @@ fn updated_states<'m>(
         }
         let mut sent = sent.clone();
         if sent.kubernetes_version.is_empty() && keeps_omitted() {
-            let stored = default_shoot(&stored, profiles[0]).shoot;
+            let stored = default_shoot(&stored, profiles.old).shoot;
             sent.kubernetes_version.value = *stored.kubernetes_version;
         }
         let request = ShootRequest {
             profile,
-            old: Some((&stored, profiles[0])),
+            old: Some((&stored, profiles.old)),
             create: false,
             gates: revisions.settings.gates,
         };
@@ -421,21 +436,21 @@ fn updated_states<'m>(
     };
     let before = match shoot.scope {
         ComparisonScope::Everything if has_full_versions(&stored) => old.state(&stored),
-        ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles[0]).shoot),
+        ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles.old).shoot),
         // What the next apply does even without the profile change is not its effect.
         ComparisonScope::Profile => ShootState {
             profile: old.profile_settings(),
-            ..apply(profiles[0])
+            ..apply(profiles.old)
         },
     };
-    let mut after = apply(profiles[1]);
+    let mut after = apply(profiles.new);
     if new.profile.is_none() {
         after.keep_omitted_images(&before);
     }
-    if let (ProfileAvailability::Offer(catalog), Some(profile)) = (profiles[1], new.profile)
+    if let (ProfileAvailability::Offer(catalog), Some(profile)) = (profiles.new, new.profile)
         && requests_maintenance(&after)
     {
-        let (item, shoot) = (new.content, &default_shoot(&sent, profiles[1]).shoot);
+        let (item, shoot) = (new.content, &default_shoot(&sent, profiles.new).shoot);
         let (maintenance, now) = (Maintenance::new(catalog.matcher), revisions.settings.now);
         let forecaster = Forecaster::new(profile, &maintenance, catalog, (now, now));
         if let Some(window) = forecaster.forecast_next_window(ForecastSubject { item, shoot }) {
@@ -443,5 +458,5 @@ fn updated_states<'m>(
                 list_maintenance_effects(&Cluster::new(shoot), &window.resulting_cluster());
         }
     }
-    [before, after]
+    Revisions::new(before, after)
 }

@@ -6,6 +6,7 @@ mod totals;
 
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::base::source::units::UnitId;
 use crate::gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
@@ -19,7 +20,7 @@ pub(crate) use totals::{NodeTotals, RemovedPoolName};
 pub(crate) struct NodePlan<'a> {
     pub shoots: Vec<ShootPlan<'a>>,
     /// The positions of each deleted Shoot and of the new one that takes its place.
-    pub renamed_shoots: Vec<[usize; 2]>,
+    pub renamed_shoots: Vec<Revisions<usize>>,
     pub endangered_shoots: Vec<EndangeredShoot<'a>>,
 }
 
@@ -93,7 +94,7 @@ pub(crate) enum ShootEvent {
     Deleted(DeletionOutcome),
     Updated {
         /// The old and the new name of each renamed pool.
-        renamed_pools: Vec<[String; 2]>,
+        renamed_pools: Vec<Revisions<String>>,
     },
     /// The Shoot is updated, but has no nodes before or after.
     StaysHibernated,

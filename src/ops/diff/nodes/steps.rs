@@ -9,6 +9,7 @@ use super::{
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
+use crate::base::revisions::Revisions;
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeTiming};
 
 /// From this number of Shoots on, the same edit in each of them is one step.
@@ -47,7 +48,10 @@ impl<'a> PlannedPool<'a> {
 
     /// Whether added zones take running nodes from a zone, although neither bound is lowered.
     fn shrinks_zone(self) -> bool {
-        let [before, after] = self.change.sizes();
+        let Revisions {
+            old: before,
+            new: after,
+        } = self.change.sizes();
         let mut causes = self.change.size_causes();
         causes.any(|cause| matches!(cause.kind, CauseKind::ZonesAdded(_)))
             && self.change.removed_nodes().minimum > 0
@@ -82,13 +86,13 @@ impl<'a> NodePlan<'a> {
     ///
     /// A rollout that a profile causes is only a risk, so that it is reported once.
     pub(crate) fn arrange_steps(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
-        let renames =
-            self.renamed_shoots
-                .iter()
-                .map(|&[deleted, created]| NodeRisk::RenamedShoot {
-                    deleted: &self.shoots[deleted],
-                    created: &self.shoots[created],
-                });
+        let renames = self
+            .renamed_shoots
+            .iter()
+            .map(|positions| NodeRisk::RenamedShoot {
+                deleted: &self.shoots[positions.old],
+                created: &self.shoots[positions.new],
+            });
         let mut risks: Vec<_> = renames.collect();
         let endangered = self.endangered_shoots.iter();
         let endangered = endangered.map(|shoot| ((shoot.former_unit, shoot.new_unit), shoot));
@@ -232,14 +236,18 @@ pub(crate) fn count_shoots(pools: &[PlannedPool<'_>]) -> usize {
     shoots.count()
 }
 
-fn add_renames<'a>(shoot: &'a ShootPlan<'a>, names: &[[String; 2]], risks: &mut Vec<NodeRisk<'a>>) {
+fn add_renames<'a>(
+    shoot: &'a ShootPlan<'a>,
+    names: &[Revisions<String>],
+    risks: &mut Vec<NodeRisk<'a>>,
+) {
     if names.is_empty() {
         return;
     }
     let pools = shoot.planned_pools();
     let pools: HashMap<_, _> = pools.map(|pool| (&pool.change.name, pool)).collect();
     // A Shoot that hibernates or wakes has only one of the two pools in its plan.
-    risks.extend(names.iter().filter_map(|[old, new]| {
+    risks.extend(names.iter().filter_map(|Revisions { old, new }| {
         Some(NodeRisk::RenamedPool {
             deleted: *pools.get(old)?,
             created: *pools.get(new)?,

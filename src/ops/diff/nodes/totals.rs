@@ -118,7 +118,7 @@ impl<'a> NodePlan<'a> {
     pub(crate) fn totals(&'a self) -> NodeTotals {
         let keeps_nodes = |pool: &PlannedPool<'_>| {
             !matches!(pool.shoot.event, ShootEvent::Deleted(_))
-                && pool.change.sizes()[1].maximum > 0
+                && pool.change.sizes().new.maximum > 0
         };
         let mut totals: NodeTotals = self.pools().filter(keeps_nodes).collect();
         for plan in &self.shoots {

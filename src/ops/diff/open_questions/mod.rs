@@ -8,18 +8,19 @@ use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::references::refers_to_profile;
 use crate::analysis::uses::UsageIndex;
-use crate::base::source::{FileId, Place};
+use crate::base::source::Place;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects, removes_entries};
 use crate::ops::diff::question::{OpenQuestion, OpenReason};
+use crate::ops::diff::selection::FileSelection;
 
 /// Returns a question for each ambiguous group that includes a selected file.
 pub(super) fn find_unpaired_objects(
     ambiguous: &[AmbiguousGroup<'_>],
-    is_selected: impl Fn(FileId) -> bool,
+    selection: FileSelection<'_>,
 ) -> Vec<OpenQuestion> {
     let selected = ambiguous.iter().filter(|group| {
         let mut items = group.old.iter().chain(&group.new);
-        items.any(|item| is_selected(item.file))
+        items.any(|item| selection.contains(item.file))
     });
     selected.map(OpenQuestion::pairing).collect()
 }
@@ -29,7 +30,7 @@ pub(super) fn find_open_questions<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let [before, after] = &revisions.snapshots;
+    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
     let (items, index) = (after.objects(), after.index());
     let mut questions = Vec::new();
     let removed = removed_objects(pairs);
@@ -150,7 +151,7 @@ fn find_removed_users<'a>(
     revisions: &ComparedRevisions<'a>,
 ) -> Option<Vec<Place>> {
     let (old, new) = (pair.old?, pair.new?);
-    let [before, after] = &revisions.snapshots;
+    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
     let (uses, now) = (old_uses.of(old)?, revisions.settings.now);
     let versions = before.stored_versions(uses, |profile| profile, now);
     let conflicts = after.conflicting_uses((old, new), uses, &versions, now);

@@ -10,6 +10,7 @@ use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Span};
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, OpenQuestion, OpenReason};
@@ -22,7 +23,7 @@ pub(super) fn find_unnamed_versions<'a>(
     let (sources, now) = (revisions.sources, revisions.settings.now);
     let mut questions = Vec::new();
     let mut by_profile: Option<BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>>> = None;
-    for [old, item] in pairs.iter().filter_map(ObjectPair::selected_update) {
+    for Revisions { old, new: item } in pairs.iter().filter_map(ObjectPair::selected_update) {
         let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
             continue;
         };
@@ -53,14 +54,11 @@ pub(super) fn find_unnamed_versions<'a>(
             .map_or(&[][..], Vec::as_slice);
         // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut prefixes = ResolvedPrefixes::default();
-        for group in shoots.chunk_by(|a, b| {
-            a.profiles[0].map(DecodedObject::object_id)
-                == b.profiles[0].map(DecodedObject::object_id)
-        }) {
-            let own = group[0].profiles[0].filter(|own| own.object_id() != item.object_id());
+        for group in shoots.chunk_by(|a, b| a.profile.object_id() == b.profile.object_id()) {
+            let own = Some(group[0].profile).filter(|own| own.object_id() != item.object_id());
             let old = own.unwrap_or(old);
             if let Some(Ok(profile)) =
-                EffectiveProfile::new(old, revisions.snapshots[0].parents(), sources)
+                EffectiveProfile::new(old, revisions.snapshots.old.parents(), sources)
             {
                 prefixes.add(group.iter().map(|shoot| shoot.item), &profile, now);
             }
@@ -102,11 +100,13 @@ fn index_unresolved_shoots<'a>(
     let mut by_profile: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
     let has_unknown_state = |shoot: &&&'a DecodedObject<'a>| {
         let stored = revisions.stored_shoots.get(&shoot.object_id());
-        !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
+        !stored.is_some_and(|stored| stored.old.is_stored_state(sources))
             && !shoot.object.meta.is_deleted()
             && !added.contains(&shoot.object_id())
     };
-    for shoot in revisions.snapshots[1]
+    for shoot in revisions
+        .snapshots
+        .new
         .objects()
         .iter()
         .filter(has_unknown_state)
@@ -125,7 +125,8 @@ fn index_unresolved_shoots<'a>(
             let unresolved = UnresolvedShoot {
                 item: shoot,
                 spec: spec.clone(),
-                profiles: [Some(own), parent],
+                profile: own,
+                parent,
             };
             by_profile
                 .entry(profile.object_id())
@@ -148,7 +149,8 @@ fn find_possible_users<'a>(
     for UnresolvedShoot {
         item: shoot,
         spec,
-        profiles,
+        profile,
+        parent,
     } in shoots
     {
         let full_versions = prefixes.of(shoot).cloned().unwrap_or_default();
@@ -170,9 +172,8 @@ fn find_possible_users<'a>(
         kubernetes.add(shoot.name_at(), candidates);
         for (position, worker) in spec.workers.iter().enumerate() {
             let is_listed = |image: &str, version: &str| {
-                let others = profiles
-                    .iter()
-                    .flatten()
+                let others = std::iter::once(profile)
+                    .chain(parent)
                     .filter_map(|item| item.body.profile());
                 std::iter::once(before)
                     .chain(others)
@@ -198,8 +199,9 @@ fn find_possible_users<'a>(
 struct UnresolvedShoot<'a> {
     item: &'a DecodedObject<'a>,
     spec: Shoot<'a>,
-    /// Its profile, and that profile's parent.
-    profiles: [Option<&'a DecodedObject<'a>>; 2],
+    profile: &'a DecodedObject<'a>,
+    /// The parent of `profile`.
+    parent: Option<&'a DecodedObject<'a>>,
 }
 
 /// Removed versions, and the Shoots or worker pools that may be running them.

@@ -5,6 +5,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
 use crate::base::coverage::UNIT_CHANGED;
 use crate::base::finding::Finding;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
 use crate::ops::diff::deletions::decide_deletion;
@@ -85,8 +86,8 @@ pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
     if handovers.is_empty() {
         return Vec::new();
     }
-    let landscapes = [revisions.old, revisions.new, revisions.context];
-    let index = ObjectIndex::new(landscapes, exports, sources);
+    let landscapes = Revisions::new(revisions.old, revisions.new);
+    let index = ObjectIndex::new(landscapes, revisions.context, exports, sources);
     let shoots = handovers.into_iter().filter_map(|handover| {
         let key = &handover.from.member.key;
         // A Shoot that its new unit does not update is among the stored objects by now.

@@ -10,6 +10,7 @@ mod undeployed;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use super::selection::FileSelection;
 use super::unreadable::HiddenObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{join_truncated, quoted};
@@ -17,8 +18,9 @@ use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::path::FieldPath;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
-use crate::base::source::{FileId, Sources, Span};
+use crate::base::source::{Sources, Span};
 use crate::base::yaml::YamlDocument;
 use crate::check::apply::KeptFields;
 use crate::gardener::apply::FieldOverlay;
@@ -57,20 +59,20 @@ struct ObjectIndex<'l, 'a>(HashMap<OwnedObjectKey, ObjectForms<'l, 'a>>);
 
 impl<'l, 'a> ObjectIndex<'l, 'a> {
     fn new(
-        [old, new, shared]: [&'l Landscape<'a>; 3],
+        landscapes: Revisions<&'l Landscape<'a>>,
+        shared: &'l Landscape<'a>,
         exports: &'l [DecodedObject<'a>],
         sources: &Sources,
     ) -> Self {
         let mut index: HashMap<_, ObjectForms<'l, 'a>> = HashMap::new();
         let mut ambiguous = Vec::new();
-        for (is_old, landscape) in [(true, old), (false, new)] {
-            let items = landscape.items.iter().chain(&shared.items);
+        for side in Side::BOTH {
+            let items = landscapes[side].items.iter().chain(&shared.items);
             for item in items.filter(|item| !item.is_stored_state(sources)) {
                 let forms = index.entry(item.object.owned_key()).or_default();
-                let form = if is_old {
-                    &mut forms.old
-                } else {
-                    &mut forms.new
+                let form = match side {
+                    Side::Old => &mut forms.old,
+                    Side::New => &mut forms.new,
                 };
                 if form
                     .replace(item)
@@ -111,15 +113,15 @@ impl<'a> UnitEffects<'a> {
     pub(super) fn new(
         objects: &RevisionObjects<'a>,
         hidden: &HiddenObjects,
-        is_selected: &dyn Fn(FileId) -> bool,
+        selection: FileSelection<'_>,
         sources: &Sources,
     ) -> Self {
         let (units, mut effects) = (&*sources.units, Self::default());
         if units.is_empty() {
             return effects;
         }
-        let landscapes = [&objects.old, &objects.new, &objects.shared];
-        let index = ObjectIndex::new(landscapes, &objects.exports, sources);
+        let landscapes = Revisions::new(&objects.old, &objects.new);
+        let index = ObjectIndex::new(landscapes, &objects.shared, &objects.exports, sources);
         let stored = objects.exports.iter().chain(&objects.shared.items);
         let stored = stored.filter(|item| item.is_stored_state(sources));
         let exported_scopes: HashSet<_> = stored.map(find_scope).collect();
@@ -158,7 +160,7 @@ impl<'a> UnitEffects<'a> {
             .extend(undeployed::report_added_shoots(objects, &index, sources));
         effects
             .notes
-            .retain(|note| is_selected(note.place.file) || note.rule != NOT_APPLIED);
+            .retain(|note| selection.contains(note.place.file) || note.rule != NOT_APPLIED);
         effects
     }
 

@@ -7,6 +7,7 @@ use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::messages::{MAX_NAMES, object_title};
 use crate::analysis::messages::{group_by_key, join_truncated};
+use crate::base::revisions::Revisions;
 use crate::ops::assessment::{EditKey, ItemContent};
 use crate::ops::diff::FieldEdit;
 
@@ -30,7 +31,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 suffix,
                 field
                     .values
-                    .each_ref()
+                    .as_ref()
                     .map(|value| value.as_ref().map(Value::to_string)),
             )),
             None => Err(index),
@@ -74,7 +75,7 @@ fn describe_values(field: &FieldEdit) -> String {
     if field.is_reordering() {
         return ": reordered".to_owned();
     }
-    let [old, new] = printable_values(field).map(|value| match value? {
+    let Revisions { old, new } = printable_values(field).map(|value| match value? {
         Value::String(text) if !text.is_empty() => Some(text),
         value => Some(value.to_string()),
     });
@@ -108,7 +109,7 @@ fn shorten_value(text: &str, skipped: usize) -> String {
 }
 
 /// Returns the old and the new value without credentials.
-pub(super) fn printable_values(field: &FieldEdit) -> [Option<Value>; 2] {
+pub(super) fn printable_values(field: &FieldEdit) -> Revisions<Option<Value>> {
     field.values.clone().map(|value| {
         let mut value = value?;
         hide_secrets(&field.path, &mut value);

@@ -17,6 +17,7 @@ use crate::analysis::messages::codes::codes;
 use crate::base::config::risk::RISK_NAMES;
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::NoArtifact;
@@ -476,7 +477,10 @@ fn convert_object<'v>(
         not_judged: &object.not_judged,
         unanalyzed: (unanalyzed.iter())
             .map(|field| {
-                let [before, after] = printable_values(field);
+                let Revisions {
+                    old: before,
+                    new: after,
+                } = printable_values(field);
                 UnanalyzedJson {
                     field: field.path.clone(),
                     place: convert_place(field.place, sources),

@@ -9,6 +9,7 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::model::natural::compare_naturally;
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 
 /// Up to this many edits of the same kind are listed individually.
@@ -19,7 +20,7 @@ pub(super) const MAX_UNGROUPED: usize = 3;
 pub(super) struct SiblingKey<'a> {
     kind: ImpactKind,
     list: (ImpactEntryKind, &'a str),
-    values: [Option<&'a ChangeValue>; 2],
+    values: Revisions<Option<&'a ChangeValue>>,
     cause: Option<ImpactCause>,
     rejection_scope: Option<RejectionScope>,
     missing: Option<&'static str>,
@@ -54,7 +55,7 @@ impl<'a> SiblingKey<'a> {
         Some(Self {
             kind: change.kind(),
             list,
-            values: [before, change.after.as_ref()],
+            values: Revisions::new(before, change.after.as_ref()),
             cause: change.causes.first().copied(),
             rejection_scope: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),

@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::cron::Recurrence;
+use crate::base::revisions::Revisions;
 use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
 use crate::gardener::shoot::validation::HazardKind;
 use crate::ops::diff::{
@@ -199,7 +200,10 @@ pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (EntryMa
 }
 
 pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
-    let [before, after] = change.sizes();
+    let Revisions {
+        old: before,
+        new: after,
+    } = change.sizes();
     let removed = change.removed_nodes();
     if removed.maximum == 0 {
         let added: u64 = (change.zones.iter())
