@@ -1,6 +1,7 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
+mod offered_fixes;
 mod scope;
 mod upgrade;
 
@@ -179,6 +180,17 @@ fn lint_landscapes(
         );
         let mut outcome = upgrade::add_upgrade_findings(outcome, args, loaded, &settings, io)?;
         scope::remove_other_shoots(&mut outcome, loaded);
+        if !(args.fix || args.diff || args.write_baseline) {
+            let job = FixJob {
+                judged: &loaded.primary,
+                context: &loaded.context,
+                old: &loaded.old,
+                files: &fixes::fixable_files(&loaded.primary, &loaded.old, &loaded.sources),
+                settings: &settings,
+                with_unsafe: false,
+            };
+            offered_fixes::withdraw_failing_fixes(&loaded.sources, &mut outcome, job);
+        }
         CliResult::Ok(outcome)
     });
     let mut merged = outcomes.next().transpose()?.unwrap_or_default();

@@ -1,0 +1,41 @@
+//! Limits the fixes that a report offers to those that `--fix` applies.
+
+use std::collections::HashSet;
+
+use crate::base::finding::Finding;
+use crate::base::source::Sources;
+use crate::check::fix::{FixJob, fix_applied};
+use crate::check::lint::LintOutcome;
+
+/// Tries the fixes in memory, and removes those that fail verification. A safe fix that only passes
+/// together with an unsafe one becomes unsafe.
+pub(super) fn withdraw_failing_fixes(
+    sources: &Sources,
+    outcome: &mut LintOutcome,
+    job: FixJob<'_>,
+) {
+    let key = |finding: &Finding| {
+        let document = (finding.place.file, finding.subject.document);
+        (document, finding.rule, finding.field_and_message())
+    };
+    let list_remaining = |with_unsafe: bool| -> Option<HashSet<_>> {
+        let mut fixes = outcome.findings.iter().flat_map(|finding| &finding.fix);
+        fixes.any(|fix| fix.safe != with_unsafe).then(|| {
+            let result = fix_applied(sources, outcome.clone(), FixJob { with_unsafe, ..job });
+            result.outcome.findings.iter().map(key).collect()
+        })
+    };
+    let (after_safe, after_unsafe) = (list_remaining(false), list_remaining(true));
+    for finding in &mut outcome.findings {
+        let Some(mut fix) = finding.fix.take() else {
+            continue;
+        };
+        let key = key(finding);
+        let is_fixed = |remaining: &HashSet<_>| !remaining.contains(&key);
+        fix.safe &= after_safe.as_ref().is_some_and(is_fixed);
+        if fix.safe || after_unsafe.as_ref().is_some_and(is_fixed) {
+            finding.fix = Some(fix);
+        }
+    }
+    outcome.recount();
+}
