@@ -1,15 +1,18 @@
 //! Finds the exports that the flags and the configuration file name.
 
 use std::fs::File;
-use std::io::Read as _;
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::export::{
-    HEAD_BYTES, decode_head, is_compressed_export, is_export,
+    Export, ExportReader, HEAD_BYTES, decode_head, is_compressed_export, is_export, merge_files,
 };
+use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Spanned;
 use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
 use crate::host::paths::normalize_path;
 use crate::sources::flags::StoredArgs;
 use crate::sources::inputs::find_files;
@@ -168,6 +171,65 @@ impl ExportPlan {
         let lists = paths.filter(|path| is_export_file(path, 0, cwd));
         lists.cloned().collect()
     }
+}
+
+/// The objects at the start of the exports.
+#[derive(Default)]
+pub(crate) struct ExportSample {
+    pub sources: Sources,
+    pub profiles: Vec<InputFile>,
+    pub shoots: Vec<InputFile>,
+}
+
+impl ExportSample {
+    /// Reads up to `limit` bytes of each export file of a landscape, or of all landscapes. Errors are
+    /// ignored, so the result is only good for suggestions.
+    pub(crate) fn read(plan: &ExportPlan, landscape: Option<&str>, limit: u64, cwd: &Path) -> Self {
+        let mut sample = Self::default();
+        for request in &plan.requests {
+            let ExportOrigin::Path(path) = &request.origin else {
+                continue;
+            };
+            let owner = request.landscape.as_deref();
+            if owner
+                .zip(landscape)
+                .is_some_and(|(owner, selected)| owner != selected)
+            {
+                continue;
+            }
+            for (name, path) in find_files(path, cwd).unwrap_or_default() {
+                let Some(export) = read_start(&path, limit, cwd) else {
+                    continue;
+                };
+                let mut add = |source| InputFile {
+                    file: sample.sources.add(source),
+                    fault: None,
+                };
+                let profiles = add(export.profiles.into_source(&name, false));
+                let shoots = add(export.shoots.into_source(&name, true));
+                sample.profiles.push(profiles);
+                sample.shoots.push(shoots);
+            }
+        }
+        sample
+    }
+}
+
+fn read_start(path: &Path, limit: u64, cwd: &Path) -> Option<Export> {
+    // Opening a pipe could block forever.
+    if !path.is_file() || is_documentation(path) || Confinement::new(cwd).check(path).is_err() {
+        return None;
+    }
+    // A compressed file may expand far beyond the limit.
+    let mut observe = |_: usize, size: usize| match size as u64 > limit {
+        true => Err(io::Error::from(io::ErrorKind::FileTooLarge)),
+        false => Ok(()),
+    };
+    let has_manifest = |_: &OwnedObjectKey| false;
+    let mut reader = ExportReader::new(&has_manifest, &mut observe);
+    // The reader keeps the objects before an error, such as the cut at the limit.
+    drop(reader.read(&mut File::open(path).ok()?.take(limit)));
+    merge_files(vec![("", reader.finish())]).ok()?.pop()
 }
 
 /// Splits the value `[LANDSCAPE=]PATH` of a flag. An existing path may contain `=`.

@@ -63,15 +63,6 @@ impl LoadedConfig {
     pub(crate) fn resolve_path(&self, path: &Spanned<String>, cwd: &Path) -> PathBuf {
         relative_path(cwd, &self.dir.join(&path.value))
     }
-
-    /// Returns the paths of all `stored` settings.
-    pub(crate) fn stored_paths(&self) -> impl Iterator<Item = &Spanned<String>> {
-        let landscapes = self.file.landscapes.iter();
-        self.file
-            .stored
-            .iter()
-            .chain(landscapes.flat_map(|landscape| &landscape.stored))
-    }
 }
 
 /// Finds and parses the configuration file. Prints a source excerpt to stderr for each problem.

@@ -99,6 +99,39 @@ fn completes_shoots_and_landscapes() {
 }
 
 #[test]
+fn completes_names_from_exports() {
+    let fleet = include_str!("../../../testdata/cases/views/fleet/fleet.yaml");
+    let config = "landscapes:\n- {name: dev, stored: dev.yaml, sources: [{helm: {chart: chart}}]}\n\
+                  - {name: live, stored: live.yaml, sources: [{helm: {chart: chart}}]}\n";
+    let renamed = |name: &str| PROFILE.replace("general-medium", name);
+    let dir = Dir::with(&[
+        (".cpcap.yaml", config),
+        (".gitignore", "*.yaml\n"),
+        ("dev.yaml", &renamed("general-dev")),
+        ("live.yaml", &renamed("general-live")),
+        ("own.txt", &renamed("general-own")),
+        ("fleet.txt", fleet),
+    ]);
+    let machine_types =
+        |options: &[&str]| complete(&dir, &[&["match"], options, &["-m", "gen"]].concat(), &[]);
+    assert_eq!(machine_types(&[]), ["general-dev", "general-live"]);
+    assert_eq!(machine_types(&["--landscape", "live"]), ["general-live"]);
+    assert_eq!(machine_types(&["--profile", "own.txt"]), ["general-own"]);
+    assert_eq!(
+        machine_types(&["--landscape", "dev", "--stored", "dev=own.txt"]),
+        ["general-own", "general-dev"]
+    );
+    assert_eq!(
+        complete(
+            &dir,
+            &["resolve", "--stored", "fleet.txt", "--shoot", "garden-s"],
+            &[]
+        ),
+        ["garden-shop/api", "garden-shop/web"]
+    );
+}
+
+#[test]
 fn completes_names_from_the_profile() {
     let other = PROFILE.replace("general-medium", "special-medium");
     let dir = Dir::with(&[

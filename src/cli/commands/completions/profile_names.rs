@@ -1,4 +1,4 @@
-//! Completes names from the user's profiles, Shoots and configuration file.
+//! Completes names from the user's profiles, Shoots, exports and configuration file.
 
 use std::collections::{BTreeSet, HashSet};
 use std::ffi::OsStr;
@@ -8,18 +8,20 @@ use std::path::PathBuf;
 use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::gardener::matching::NamePattern;
 use crate::host::Io;
+use crate::sources::exports::ExportSample;
 use crate::sources::flags::InputArgs;
 use crate::sources::reader::InputReader;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;
+/// The part of an export that is read. kubectl lists the profiles before the Shoots.
 const MAX_EXPORT_SIZE: u64 = 32 << 20;
 
 /// The list of a profile that supplies the candidates.
@@ -152,30 +154,24 @@ fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<Complet
 /// Completes `NAMESPACE/NAME` from the input paths and the exports.
 pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_EXPORT_SIZE, |reader, io| {
-        let mut paths = line.profile_paths(&line.positionals);
-        // `--stored` may start with the name of a landscape.
-        let exports = line
-            .values("stored")
-            .into_iter()
-            .filter_map(|value| value.rsplit('=').next());
-        paths.extend(exports.map(PathBuf::from));
-        if let Some(config) = reader.config() {
-            paths.extend(
-                config
-                    .stored_paths()
-                    .map(|path| config.dir.join(&path.value)),
-            );
-        }
         let mut sources = Sources::default();
-        let (inputs, _) = reader.read(&paths, &mut sources, io);
-        let files = parse_files(&sources, &inputs);
-        let landscape = Landscape::new(&files);
-        let shoots = landscape
-            .items
-            .iter()
-            .filter(|item| item.body.profile().is_none());
-        to_candidates(shoots.map(|shoot| shoot.object.qualified()).collect())
+        let (inputs, _) = reader.read(&line.profile_paths(&line.positionals), &mut sources, io);
+        let exports = sample_exports(line, reader);
+        let mut names = BTreeSet::new();
+        for (sources, inputs) in [(&sources, &inputs), (&exports.sources, &exports.shoots)] {
+            let files = parse_files(sources, inputs);
+            let landscape = Landscape::new(&files);
+            let items = landscape.items.iter();
+            let shoots = items.filter(|item| item.body.profile().is_none());
+            names.extend(shoots.map(|shoot| shoot.object.qualified()));
+        }
+        to_candidates(names)
     })
+}
+
+fn sample_exports(line: &CommandLine, reader: &InputReader<'_>) -> ExportSample {
+    let landscape = line.values("landscape").pop();
+    ExportSample::read(reader.exports(), landscape, MAX_EXPORT_SIZE, &line.cwd)
 }
 
 pub(super) fn complete_landscapes(line: &CommandLine) -> Vec<CompletionCandidate> {
@@ -207,6 +203,11 @@ fn with_reader(
     };
     options.max_file_size = max_file_size;
     options.file.config = line.values("config").last().map(PathBuf::from);
+    options.stored.stored = line
+        .values("stored")
+        .into_iter()
+        .map(PathBuf::from)
+        .collect();
     let mut io = Io {
         stdin: &mut io::empty(),
         stdout: &mut io::sink(),
@@ -230,27 +231,37 @@ fn load_candidates(
 ) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_FILE_SIZE, |reader, io| {
         let mut sources = Sources::default();
-        let (inputs, _) = reader.read(&line.profile_paths(paths), &mut sources, io);
+        let paths = line.profile_paths(paths);
+        let (inputs, _) = reader.read(&paths, &mut sources, io);
         let files = parse_files(&sources, &inputs);
-        list_names(line, &Landscape::new(&files), list)
+        let manifests = Landscape::new(&files);
+        // The user has chosen a profile, so the stored ones are of no interest.
+        let is_cloud_profile =
+            |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
+        let names_profile = paths.iter().all(|path| line.cwd.join(path).is_file())
+            && manifests.items.iter().any(is_cloud_profile);
+        let exports = match names_profile {
+            true => ExportSample::default(),
+            false => sample_exports(line, reader),
+        };
+        let stored_files = parse_files(&exports.sources, &exports.profiles);
+        let stored = Landscape::new(&stored_files);
+        let items: Vec<_> = manifests.items.iter().chain(&stored.items).collect();
+        list_names(line, &items, list)
     })
 }
 
 fn list_names(
     line: &CommandLine,
-    landscape: &Landscape<'_>,
+    items: &[&DecodedObject<'_>],
     list: &ProfileList,
 ) -> Vec<CompletionCandidate> {
     let selected = line.values("profile");
     let is_selected =
         |item: &DecodedObject<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
-    let by_name = landscape.items.iter().any(is_selected);
+    let by_name = items.iter().copied().any(is_selected);
     let (mut seen, mut candidates) = (HashSet::new(), Vec::new());
-    for item in landscape
-        .items
-        .iter()
-        .filter(|item| !by_name || is_selected(item))
-    {
+    for item in items.iter().filter(|item| !by_name || is_selected(item)) {
         let Some(profile) = item.body.profile() else {
             continue;
         };
