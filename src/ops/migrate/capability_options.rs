@@ -50,11 +50,15 @@ impl CapabilitySpec {
 }
 
 impl CapabilityAssignment {
-    /// Assigns one value to one machine type.
-    pub(super) fn for_machine_type(name: &str, value: &str, machine_type: &str) -> Option<Self> {
+    /// Assigns values to one machine type.
+    pub(super) fn for_machine_type(
+        name: &str,
+        values: Vec<String>,
+        machine_type: &str,
+    ) -> Option<Self> {
         Some(Self {
             axis: name.to_owned(),
-            values: vec![value.to_owned()],
+            values,
             machine_types: NamePattern::parse(machine_type).ok()?,
         })
     }
@@ -252,6 +256,21 @@ impl CapabilityOptions {
                 )
                 .into());
             }
+            let takes_effect = |machine_type: &&str| {
+                pattern.matches(machine_type)
+                    && self
+                        .find_assignment(&assignment.axis, machine_type)
+                        .is_some_and(|first| first.values == assignment.values)
+            };
+            if !machine_types.iter().any(takes_effect) {
+                return Err(format!(
+                    "the --set pattern {} has no effect, because the first matching pattern of \
+                     {name} applies; put it before the broader ones, or list all values in one \
+                     option",
+                    quoted(pattern.text())
+                )
+                .into());
+            }
         }
         Ok(())
     }
@@ -293,19 +312,19 @@ impl CapabilityOptions {
         Ok(merged)
     }
 
+    /// Returns the first assignment of a capability that matches a machine type.
+    fn find_assignment(&self, name: &str, machine_type: &str) -> Option<&CapabilityAssignment> {
+        self.assignments.iter().find(|assignment| {
+            assignment.axis == name && assignment.machine_types.matches(machine_type)
+        })
+    }
+
     /// Returns a machine type's values in definition order. Without an assignment, it has all
     /// values.
     pub(crate) fn values(&self, capability: &CapabilitySpec, machine_type: &str) -> Vec<String> {
-        let assigned: Vec<&Vec<String>> = self
-            .assignments
-            .iter()
-            .filter(|assignment| assignment.axis == capability.name)
-            .filter(|assignment| assignment.machine_types.matches(machine_type))
-            .map(|assignment| &assignment.values)
-            .collect();
-        let is_assigned = |value: &&String| {
-            assigned.is_empty() || assigned.iter().any(|values| values.contains(value))
-        };
+        let assigned = self.find_assignment(&capability.name, machine_type);
+        let is_assigned =
+            |value: &&String| assigned.is_none_or(|assigned| assigned.values.contains(value));
         capability
             .values
             .iter()

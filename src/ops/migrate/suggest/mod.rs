@@ -6,6 +6,7 @@ mod suffixes;
 
 use super::capability_options::{CapabilityAssignment, CapabilitySpec};
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::ARCHITECTURE;
@@ -87,12 +88,15 @@ impl CapabilitySuggestion {
 
     /// Returns the values to assign to machine types.
     pub(super) fn assignments(&self) -> impl Iterator<Item = CapabilityAssignment> {
-        self.machine_types.iter().flat_map(|(value, names)| {
-            let assign = |name: &String| {
-                CapabilityAssignment::for_machine_type(&self.axis.name, value, name)
-            };
-            names.iter().filter_map(assign)
-        })
+        let pairs = self
+            .machine_types
+            .iter()
+            .flat_map(|(value, names)| names.iter().map(move |name| (name, value.clone())));
+        group_by_key(pairs)
+            .into_iter()
+            .filter_map(|(name, values)| {
+                CapabilityAssignment::for_machine_type(&self.axis.name, values, name)
+            })
     }
 }
 
