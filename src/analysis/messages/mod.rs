@@ -10,9 +10,9 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
-use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::duplicates::DuplicateObjects;
 use crate::analysis::landscape::pairing::AmbiguousPairing;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::ambiguity::Tie;
 use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
@@ -366,6 +366,11 @@ pub(crate) fn ask_to_select_profile(
         "remove the duplicate profiles from the file"
     } else if pairs().any(|(a, b)| is_other(a, b)) {
         "pass only one of the files with --profile"
+    } else if profiles
+        .iter()
+        .any(|item| matches!(item.body, ObjectSpec::CloudProfile(_)))
+    {
+        "use --all-profiles, or select one with --profile-name"
     } else {
         "select one with --profile-name"
     };

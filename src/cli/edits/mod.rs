@@ -287,7 +287,11 @@ impl EditCommand {
                 if matches!(error, SourceEditError::Conflict { .. }) {
                     print_warnings(plans, &[], io);
                 }
-                report_error(&error, io);
+                io.complain(&error.to_string());
+                for line in self.advise(&error, plans, io) {
+                    io.print_detail(&line);
+                }
+                io.complain("no files were changed");
                 return Ok(false);
             }
         };
@@ -302,41 +306,62 @@ impl EditCommand {
         print_warnings(plans, &resolved.warnings, io);
         Ok(true)
     }
-}
 
-fn report_error(error: &SourceEditError, io: &mut Io<'_>) {
-    io.complain(&error.to_string());
-    match error {
-        SourceEditError::SeparateSources { landscapes } => {
-            for name in landscapes {
-                io.print_detail(&format!("--landscape {name}"));
+    /// Returns the lines that say how to get past an error. Following them must not lead back to it.
+    fn advise(
+        &self,
+        error: &SourceEditError,
+        plans: &[LandscapeEdits<'_>],
+        io: &Io<'_>,
+    ) -> Vec<String> {
+        let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();
+        let help = match error {
+            SourceEditError::SeparateSources { landscapes } => {
+                let flags = landscapes.iter().map(|name| format!("--landscape {name}"));
+                let all = can_edit_all().then_some("help: use --all-profiles to edit all of them");
+                return flags.chain(all.map(str::to_owned)).collect();
             }
-        }
-        SourceEditError::SideEffect {
-            is_selected: false, ..
-        } => io.print_detail(
-            "help: omit --landscape to edit every landscape that shares the source, or make \
-                 the edit by hand",
-        ),
-        SourceEditError::SideEffect { .. } => io.print_detail(
-            "help: if profiles share the source, edit them together; otherwise make the edit \
-                 by hand",
-        ),
-        SourceEditError::UnplannedChange { .. } => io.print_detail(
-            "help: a patch may address a list item by an index that the edit shifts; make the \
-             edit by hand, and update the patch",
-        ),
-        SourceEditError::Conflict { .. } => io.print_detail(
-            "help: run the command without --write to compare the plans of the landscapes",
-        ),
-        SourceEditError::Embedded { .. } => io.print_detail("help: --diff shows the edit"),
-        SourceEditError::Untraceable { .. } => io.print_detail(
-            "help: a template or patch may drop or override the field; --diff shows the \
-                 intended result",
-        ),
-        SourceEditError::Render(_) => {}
+            SourceEditError::SideEffect {
+                is_selected: false, ..
+            } => {
+                "omit --landscape and any paths to edit every landscape that shares the source, \
+                 or make the edit by hand"
+            }
+            SourceEditError::SideEffect { .. } if self.edit_all => {
+                "if --profile excludes a profile that shares the source, omit it; otherwise make \
+                 the edit by hand"
+            }
+            SourceEditError::SideEffect { .. } => {
+                "if profiles share the source, edit them together with --all-profiles; otherwise \
+                 make the edit by hand"
+            }
+            SourceEditError::UnplannedChange { .. } => {
+                "a patch may address a list item by an index that the edit shifts; make the edit \
+                 by hand, and update the patch"
+            }
+            SourceEditError::Conflict { .. } if can_edit_all() => {
+                "use --all-profiles to also edit the files that the landscapes do not share"
+            }
+            // Such a report is only available for one landscape at a time.
+            SourceEditError::Conflict { .. } if self.format == ReportFormat::Data => {
+                "make the edit by hand; --diff with --landscape shows what each landscape needs"
+            }
+            SourceEditError::Conflict { .. } => {
+                "run the command without --write to compare the plans of the landscapes"
+            }
+            SourceEditError::Embedded { .. } => "--diff shows the edit",
+            SourceEditError::Untraceable { .. } if plans.len() > 1 => {
+                "a template or patch may drop or override the field; --diff with --landscape \
+                 shows the intended result"
+            }
+            SourceEditError::Untraceable { .. } => {
+                "a template or patch may drop or override the field; --diff shows the intended \
+                 result"
+            }
+            SourceEditError::Render(_) => return Vec::new(),
+        };
+        vec![format!("help: {help}")]
     }
-    io.complain("no files were changed");
 }
 
 fn print_summary(edits: &FileEdits, sources: &Sources, io: &mut Io<'_>) {

@@ -6,10 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
 
+use serde_json::Value;
+
 use super::PendingEdits;
 use crate::analysis::messages;
 use crate::base::model::object::GROUP;
 use crate::base::source::{Embedding, FileId, Source, Sources};
+use crate::base::yaml;
 use crate::edit::{FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference};
 use crate::host::{CliError, Io};
 use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
@@ -19,7 +22,7 @@ use crate::sources::runner::LoadedInputs;
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);
 
 /// Edits that can be written.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::cli) struct FileEdits {
     pub texts: FileTexts,
     pub descriptions: BTreeMap<FileId, Vec<String>>,
@@ -177,16 +180,33 @@ impl FileEdits {
             sources: &loaded.sources,
             io,
         };
-        let plain = resolved.texts.clone();
-        for plan in leaders {
-            for file in plan.1.files(true) {
-                resolved.transfer(&renderer, plan, file)?;
+        let names = renderer.preview.names(io)?;
+        let attempt = |unedited: &[UneditedLandscape<'_>]| {
+            let mut edits = resolved.clone();
+            for plan in &leaders {
+                for file in plan.1.files(true) {
+                    edits.transfer(&renderer, plan, file, unedited)?;
+                }
             }
+            for name in &names {
+                edits.verify(&renderer, name.as_deref(), plans, &resolved.texts)?;
+            }
+            Ok(edits)
+        };
+        match attempt(&[]) {
+            // A new section that does not suit all landscapes may fit into their own files.
+            Err(
+                error @ (SourceEditError::SideEffect { .. } | SourceEditError::Conflict { .. }),
+            ) if names.len() > 1 && leaders.iter().copied().any(adds_sections) => {
+                let mut unedited = Vec::new();
+                for name in names.iter().map(Option::as_deref) {
+                    let rendered = renderer.render(name, &FileTexts::new())?;
+                    unedited.push(UneditedLandscape { name, rendered });
+                }
+                attempt(&unedited).or(Err(error))
+            }
+            result => result,
         }
-        for name in renderer.preview.names(io)? {
-            resolved.verify(&renderer, name.as_deref(), plans, &plain)?;
-        }
-        Ok(resolved)
     }
 
     fn describe(&mut self, file: FileId, descriptions: &[String]) {
@@ -197,12 +217,14 @@ impl FileEdits {
         }
     }
 
-    /// Edits the source files of the rendered `file`.
+    /// Edits the source files of the rendered `file`. A new section avoids the files that another
+    /// of the `unedited` landscapes reads.
     fn transfer(
         &mut self,
         renderer: &Renderer<'_, '_>,
         (loaded, edits): &LandscapeEdits<'_>,
         file: FileId,
+        unedited: &[UneditedLandscape<'_>],
     ) -> Result<(), SourceEditError> {
         let (sources, intended) = (renderer.sources, edits.sources.get(file));
         let manifest = intended.name().to_owned();
@@ -220,9 +242,30 @@ impl FileEdits {
             inputs: &inputs,
             intended: intended.text(),
         };
-        let result = transfer.run(&mut self.texts, render(&before)?, &mut |texts| {
-            render(texts).ok().filter(|text| !text.is_empty())
+        let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
+        let mut own_inputs = inputs.clone();
+        own_inputs.retain(|input| {
+            !unedited.iter().any(|other| {
+                other.name != loaded.landscape()
+                    && renderer
+                        .preview
+                        .is_input(&other.rendered, sources.get(*input))
+            })
         });
+        let mut current = render(&before)?;
+        if own_inputs != inputs
+            && let Some(sections) = add_new_sections(&current, intended.text())
+        {
+            let partial = Transfer {
+                sources,
+                inputs: &own_inputs,
+                intended: &sections,
+            };
+            // What does not fit into the landscape's own files is left for the shared ones.
+            drop(partial.run(&mut self.texts, current, &mut try_render));
+            current = render(&self.texts)?;
+        }
+        let result = transfer.run(&mut self.texts, current, &mut try_render);
         result.map_err(|change| SourceEditError::Untraceable {
             location: match (change.origin, inputs.first()) {
                 (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
@@ -345,6 +388,11 @@ impl FileEdits {
     }
 }
 
+struct UneditedLandscape<'a> {
+    name: Option<&'a str>,
+    rendered: RenderedLandscape,
+}
+
 struct Renderer<'a, 'io> {
     preview: LandscapePreview<'a>,
     sources: &'a Sources,
@@ -358,6 +406,33 @@ impl Renderer<'_, '_> {
             .map(|(file, text)| (self.sources.get(*file), text.as_str()));
         self.preview.render(name, edited, self.io)
     }
+}
+
+fn adds_sections((loaded, edits): &LandscapeEdits<'_>) -> bool {
+    edits.files(true).any(|file| {
+        let (old, new) = (loaded.sources.get(file), edits.sources.get(file));
+        add_new_sections(old.text(), new.text()).is_some()
+    })
+}
+
+/// Returns the `current` manifest with the fields of `spec` that only the `intended` one fills in, or
+/// `None` if there are none. Unlike other changes, any values file or patch could supply those.
+fn add_new_sections(current: &str, intended: &str) -> Option<String> {
+    let parse = |text: &str| match &yaml::read(text)[..] {
+        [document] => document.to_json(),
+        _ => None,
+    };
+    let is_empty = |value: &Value| value.is_null() || value.as_array().is_some_and(Vec::is_empty);
+    let (mut object, intended) = (parse(current)?, parse(intended)?);
+    let spec = object.get_mut("spec")?.as_object_mut()?;
+    let mut is_changed = false;
+    for (name, value) in intended.get("spec")?.as_object()? {
+        if !is_empty(value) && spec.get(name).is_none_or(is_empty) {
+            spec.insert(name.clone(), value.clone());
+            is_changed = true;
+        }
+    }
+    yaml::write(&object).ok().filter(|_| is_changed)
 }
 
 /// Returns a field in which `rendered` differs from `expected`, although no plan changes it.

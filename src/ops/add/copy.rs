@@ -5,21 +5,21 @@ use std::collections::HashMap;
 
 use serde_json::json;
 
-use super::selection::superseded_versions;
+use super::deprecation::Deprecations;
+use super::selection::is_unreleased_line;
 use super::{AddRequest, LifecycleChange};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::image_locations::{ProviderVersionNode, find_version_lists};
-use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::analysis::uses::EntryKind;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
-use crate::ops::editing::{expiration_date, find_node, find_version, locate_entry};
-use crate::ops::retire::deprecate_version;
+use crate::ops::editing::{find_node, find_version, locate_entry};
 
 const CLASSIFICATION: &str = "classification";
 const LIFECYCLE: &str = "lifecycle";
@@ -31,10 +31,9 @@ pub(super) struct VersionCopier<'a> {
     extension: Option<&'a ProfileExtension<'a>>,
     request: AddRequest<'a>,
     /// How the new version is classified.
-    classification: Classification,
+    pub classification: Classification,
     pub lifecycle_changes: Vec<LifecycleChange>,
-    /// The existing versions to deprecate, each with the expiration date to set.
-    pub deprecated: Vec<(&'a str, Option<Time>)>,
+    pub deprecations: Deprecations,
     now: Time,
 }
 
@@ -44,13 +43,18 @@ impl<'a> VersionCopier<'a> {
         spec: &'a CloudProfile<'a>,
         extension: Option<&'a ProfileExtension<'a>>,
         request: AddRequest<'a>,
+        deprecations: Deprecations,
         now: Time,
     ) -> Self {
         let template = find_version(spec, request.template());
-        let copied = template.map(|template| template.classification_at(now));
-        let classification = request.classification.unwrap_or(match copied {
-            Some(CurrentClassification::Known(Classification::Preview)) => Classification::Preview,
-            _ => Classification::Supported,
+        let copies_preview = template
+            .is_some_and(|template| template.classification_at(now) == Classification::Preview);
+        // A version that replaces a released one is released too.
+        let stays_in_preview = is_unreleased_line(spec, request.entry, now)
+            || (copies_preview && deprecations.versions.is_empty());
+        let classification = request.classification.unwrap_or(match stays_in_preview {
+            true => Classification::Preview,
+            false => Classification::Supported,
         });
         let mut copier = Self {
             item,
@@ -59,26 +63,12 @@ impl<'a> VersionCopier<'a> {
             request,
             classification,
             lifecycle_changes: Vec::new(),
-            deprecated: Vec::new(),
+            deprecations,
             now,
         };
         copier.lifecycle_changes =
             template.map_or_else(Vec::new, |template| copier.list_lifecycle_changes(template));
         copier
-    }
-
-    /// Also deprecates the superseded versions, if `enabled`. An earlier expiration date is kept.
-    pub(crate) fn with_deprecation(mut self, enabled: bool, expiration: Option<Time>) -> Self {
-        if enabled {
-            let entry = self.request.entry;
-            for name in superseded_versions(self.spec, entry, self.now) {
-                let version = find_version(self.spec, EntryKey { name, ..entry });
-                let current = version.and_then(expiration_date);
-                let date = expiration.filter(|date| current.is_none_or(|current| *date <= current));
-                self.deprecated.push((name, date));
-            }
-        }
-        self
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
@@ -135,13 +125,8 @@ impl<'a> VersionCopier<'a> {
     pub(crate) fn edit_text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
-        for (name, expiration) in &self.deprecated {
-            let entry = EntryKey {
-                name,
-                ..self.request.entry
-            };
-            deprecate_version(&mut editor, self.item, entry, *expiration, self.now)?;
-        }
+        self.deprecations
+            .apply(&mut editor, self.item, self.request.entry, self.now)?;
         self.add_to_spec(&mut editor)?;
         if self.request.entry.what == EntryKind::ImageVersion {
             self.add_to_provider_config(&mut editor, references)?;

@@ -1,10 +1,12 @@
-//! Adds a version to a profile by copying an existing one, and reports the impact.
+//! Adds a version to a profile by copying an existing one, or promotes one, and reports the impact.
 
 mod artifact_matching;
 mod artifact_table;
 mod artifacts;
 mod copy;
+mod deprecation;
 mod flavors;
+mod promotion;
 mod selection;
 
 use std::fmt;
@@ -13,9 +15,9 @@ pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
 pub use artifacts::BlankReference;
 pub use flavors::FlavorGroup;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
+use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::analysis::uses::EntryKey;
+use crate::analysis::uses::{EntryKey, entry_title};
 use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -26,13 +28,17 @@ use crate::check::lint::introduced_errors;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::diff::Diff;
 pub use crate::ops::editing::EditInputs;
-use crate::ops::editing::{AssessmentStorage, EditError, EditedFiles, find_version};
+use crate::ops::editing::{
+    AssessmentStorage, EditError, EditedFiles, find_version, require_editable,
+};
 pub use crate::ops::retire::EditErrorMessage;
 
 use artifact_matching::{MatchedArtifacts, match_artifacts};
 use artifacts::{find_reference_slots, list_blank_references};
 use copy::VersionCopier;
-use selection::{check_profile, select_template};
+use deprecation::{Deprecations, plan_deprecations};
+use promotion::Promotion;
+use selection::{check_profile, find_listed, is_unreleased_line, select_template};
 
 #[derive(Clone, Copy, Debug)]
 pub struct AddRequest<'r> {
@@ -40,7 +46,8 @@ pub struct AddRequest<'r> {
     pub entry: EntryKey<'r>,
     /// The version to copy. If empty, the nearest lower version is used.
     pub like: &'r str,
-    /// Defaults to `supported`. A copy of a preview version defaults to `preview`.
+    /// Defaults to `preview` for a copy of a preview version and for a patch of a minor that is only
+    /// in preview, and otherwise to `supported`.
     pub classification: Option<Classification>,
     /// The profile's name. Required if several list the copied version.
     pub profile: Option<&'r str>,
@@ -124,15 +131,31 @@ pub fn add<T>(
 #[derive(Clone, Copy, Default)]
 pub(crate) struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
+    /// Whether a version that is already listed is made `supported`.
+    pub promotes: bool,
     pub deprecate_previous: bool,
     /// The expiration date for the deprecated versions.
     pub expiration: Option<Time>,
     pub policy: Option<LandscapePolicy<'a>>,
 }
 
+/// What an edit does to the requested version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum VersionAction {
+    #[default]
+    Add,
+    /// Makes a preview version `supported`. It keeps its `expiration`.
+    Promote { expiration: Option<Time> },
+    /// The version is already supported, so only its predecessors change.
+    Keep,
+}
+
 /// The outcome of [`AddOptions`].
 #[derive(Debug, Default)]
 pub(crate) struct RelatedChanges {
+    pub action: VersionAction,
+    /// Whether the new version is a preview by default, and therefore supersedes no other.
+    pub stays_in_preview: bool,
     pub filled_references: usize,
     /// What was ignored in the artifact table.
     pub artifact_notes: Vec<String>,
@@ -187,25 +210,80 @@ pub(crate) fn add_version<T>(
     let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let (item, like) = select_template(&snapshot, inputs, request)?;
-    let (spec, extension) = check_profile(item, &snapshot, entry)?;
+    let is_promotable = |item: &DecodedObject<'_>| {
+        options.promotes
+            && find_listed(item, entry)
+                .is_some_and(|version| version.classification_at(now) == Classification::Preview)
+    };
+    let (item, like) = select_template(&snapshot, inputs, request, &is_promotable)?;
+    let Some(version) = find_listed(item, entry) else {
+        let copy = NewVersion {
+            item,
+            request: AddRequest { like, ..request },
+            options,
+            settings,
+        };
+        return copy_version(copy, inputs, &files, &snapshot, report);
+    };
+    if !options.promotes {
+        return Err(AddError::Edit(EditError::AlreadyListed {
+            profile: messages::describe_object(item),
+            entry: entry_title(entry),
+            classification: version.classification_at(now).rank(),
+        }));
+    }
+    require_editable(item, &snapshot)?;
+    let promotion = Promotion {
+        item,
+        version,
+        request,
+        options,
+        settings,
+    };
+    Ok(promotion.run(inputs, &files, report)?)
+}
+
+/// A request to add a version that a profile does not list.
+#[derive(Clone, Copy)]
+struct NewVersion<'a, 'r> {
+    item: &'a DecodedObject<'a>,
+    /// Its `like` is not empty.
+    request: AddRequest<'r>,
+    options: AddOptions<'r>,
+    settings: &'r Settings,
+}
+
+/// Adds a version and assesses the edit. `files` and `snapshot` are those of the `inputs`.
+fn copy_version<'a, T>(
+    new: NewVersion<'a, '_>,
+    inputs: EditInputs<'_>,
+    files: &[ParsedFile<'_>],
+    snapshot: &Snapshot<'a>,
+    report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
+) -> Result<T, AddError> {
+    let (item, request, options, settings) = (new.item, new.request, new.options, new.settings);
+    let (sources, entry, like, now) = (inputs.sources, request.entry, request.like, settings.now);
+    let (spec, extension) = check_profile(item, snapshot, entry)?;
     let fields = extension
         .as_ref()
         .map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
-    let matched = new_references(options.artifacts, item, &slots, &snapshot)?;
-    let copier_for = |classification, deprecate: bool| {
+    let matched = new_references(options.artifacts, item, &slots, snapshot)?;
+    let copier_for = |classification: Option<Classification>, deprecate: bool| {
         let request = AddRequest {
-            like,
             classification,
             ..request
         };
-        VersionCopier::new(item, spec, extension.as_ref(), request, now)
-            .with_deprecation(deprecate, options.expiration)
+        // A patch of an unreleased minor does not replace the released versions.
+        let supersedes = classification.is_some() || !is_unreleased_line(spec, entry, now);
+        let deprecations = match deprecate && supersedes {
+            true => plan_deprecations(spec, entry, options.expiration, now),
+            false => Deprecations::default(),
+        };
+        VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
     };
     let deprecate = options.deprecate_previous;
-    let supported = deprecate.then_some(Classification::Supported);
-    let copier = copier_for(request.classification.or(supported), deprecate);
+    let copier = copier_for(request.classification, deprecate);
     let uneditable = || EditError::Uneditable {
         profile: messages::describe_object(item),
     };
@@ -218,11 +296,11 @@ pub(crate) fn add_version<T>(
         Some(EditedFiles::new(sources, [(item.file, text.as_str())]))
     };
     let mut edited = apply(&copier).ok_or_else(uneditable)?;
-    let errors = edited.new_errors(&files, settings);
+    let errors = edited.new_errors(files, settings);
     let resolves_errors = |classification, deprecate| {
         !errors.is_empty()
             && apply(&copier_for(classification, deprecate))
-                .is_some_and(|edited| edited.new_errors(&files, settings).is_empty())
+                .is_some_and(|edited| edited.new_errors(files, settings).is_empty())
     };
 
     let file = edited.sources.add(item.source.with_text(text.as_str()));
@@ -238,16 +316,15 @@ pub(crate) fn add_version<T>(
     };
     let are_reported = blanks.is_empty() || {
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
-        introduced_errors(&errors, blank.new_errors(&files, settings)).len() >= blanks.len()
+        introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
     };
     let related = RelatedChanges {
+        action: VersionAction::Add,
+        stays_in_preview: request.classification.is_none()
+            && copier.classification == Classification::Preview,
         filled_references: known_references.len(),
         artifact_notes: matched.notes,
-        deprecated: copier
-            .deprecated
-            .iter()
-            .map(|(name, date)| ((*name).to_owned(), *date))
-            .collect(),
+        deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),
         completed_text: copier.edit_text(&known_references).ok_or_else(uneditable)?,

@@ -1,4 +1,4 @@
-//! Selects the profile to edit, the version to copy and the versions to deprecate.
+//! Selects the profile to edit and the version to copy.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::image_locations::find_version_lists;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title, may_list, sibling_versions};
 use crate::analysis::{Snapshot, messages};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
@@ -17,11 +17,13 @@ use crate::gardener::provider::part::Webhook;
 use crate::ops::editing::{EditError, find_version, require_editable};
 
 /// Returns the profile and the version to copy. A CloudProfile takes precedence over the
-/// NamespacedCloudProfiles that override its versions.
+/// NamespacedCloudProfiles that override its versions, unless only one of those has the preview
+/// that `is_promotable` looks for.
 pub(super) fn select_template<'a>(
     snapshot: &Snapshot<'a>,
     inputs: EditInputs<'_>,
     request: AddRequest<'_>,
+    is_promotable: &dyn Fn(&DecodedObject<'_>) -> bool,
 ) -> Result<(&'a DecodedObject<'a>, &'a str), EditError> {
     let profiles: Vec<&DecodedObject<'_>> = snapshot
         .input
@@ -49,9 +51,19 @@ pub(super) fn select_template<'a>(
         .copied()
         .filter(|(item, _)| matches!(item.body, ObjectSpec::CloudProfile(_)))
         .collect();
+    let mut previews = candidates.iter().filter(|(item, _)| is_promotable(item));
+    if let (Some(only), None, 0 | 1) = (previews.next(), previews.next(), parents.len()) {
+        return Ok(*only);
+    }
     match (&candidates[..], &parents[..]) {
         ([candidate], _) | (_, [candidate]) => Ok(*candidate),
         ([], _) => {
+            // A version that is already listed needs no template.
+            if let [item] = profiles[..]
+                && let Some(listed) = find_listed(item, request.entry)
+            {
+                return Ok((item, *listed.version));
+            }
             if let Some(unreadable) = profiles.iter().find(|item| may_list(item, template)) {
                 return Err(EditError::undecodable(unreadable));
             }
@@ -75,6 +87,14 @@ pub(super) fn select_template<'a>(
     }
 }
 
+/// Looks up a version in a profile.
+pub(super) fn find_listed<'p, 't>(
+    item: &'p DecodedObject<'t>,
+    entry: EntryKey<'_>,
+) -> Option<&'p ExpirableVersion<'t>> {
+    find_version(item.body.profile()?, entry)
+}
+
 /// Returns the requested version, or else the nearest lower one. Suffixes often mark variants such
 /// as `-gen2`, so a version with the same suffix is preferred.
 fn template_version<'t>(spec: &CloudProfile<'t>, request: AddRequest<'_>) -> Option<&'t str> {
@@ -90,42 +110,25 @@ fn template_version<'t>(spec: &CloudProfile<'t>, request: AddRequest<'_>) -> Opt
         .map(|(_, name)| name)
 }
 
-/// Returns the versions that a new one supersedes: the nearest lower active version, and any lower
-/// patch version that is explicitly supported. A Kubernetes version only supersedes its own minor.
-pub(super) fn superseded_versions<'t>(
-    spec: &CloudProfile<'t>,
-    entry: EntryKey<'_>,
-    now: Time,
-) -> Vec<&'t str> {
+/// Whether the minor of a new version has a preview but no supported version. The same applies to
+/// the major of an image, because some images publish their patches as minor versions.
+pub(super) fn is_unreleased_line(spec: &CloudProfile<'_>, entry: EntryKey<'_>, now: Time) -> bool {
     let Some(new) = Version::parse(entry.name) else {
-        return Vec::new();
+        return false;
     };
-    let mut lower = Vec::new();
-    for listed in sibling_versions(spec, entry) {
-        let Some(version) = Version::parse(*listed.version) else {
-            continue;
+    let is_unreleased = |minor: Option<_>| {
+        let has = |classification: Classification| {
+            sibling_versions(spec, entry).any(|listed| {
+                listed.classification_at(now) == classification
+                    && Version::parse(*listed.version).is_some_and(|version| {
+                        version.major == new.major
+                            && minor.is_none_or(|minor| version.minor == minor)
+                    })
+            })
         };
-        let current = listed.classification_at(now);
-        let same_minor = (version.major, version.minor) == (new.major, new.minor);
-        if version < new
-            && version.pre == new.pre
-            && current.is_active()
-            && current != Classification::Preview
-            && (same_minor || entry.what == EntryKind::ImageVersion)
-        {
-            lower.push((
-                version,
-                *listed.version,
-                same_minor && listed.classification.value == Some("supported"),
-            ));
-        }
-    }
-    let nearest = lower.iter().map(|(version, ..)| *version).max();
-    lower
-        .into_iter()
-        .filter(|(version, _, conflicts)| *conflicts || Some(*version) == nearest)
-        .map(|(_, name, _)| name)
-        .collect()
+        has(Classification::Preview) && !has(Classification::Supported)
+    };
+    is_unreleased(Some(new.minor)) || (entry.what == EntryKind::ImageVersion && is_unreleased(None))
 }
 
 /// Checks that the version can be added, and returns the profile's spec and provider configuration.
@@ -140,12 +143,6 @@ pub(super) fn check_profile<'a>(
         .profile()
         .ok_or_else(|| EditError::undecodable(item))?;
     let (profile, title) = (messages::describe_object(item), entry_title(entry));
-    if find_version(spec, entry).is_some() {
-        return Err(EditError::AlreadyListed {
-            profile,
-            entry: title,
-        });
-    }
     if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
         && let Err(uncertainty) = snapshot.parent_of(item)
     {

@@ -7,6 +7,7 @@ use super::expiration_date;
 use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
 use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
 use crate::analysis::{Manifests, Snapshot, messages};
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
@@ -47,6 +48,19 @@ pub(crate) enum EditError {
     AlreadyListed {
         profile: String,
         entry: String,
+        classification: Classification,
+    },
+    /// The version is neither in preview nor supported.
+    NotPromotable {
+        profile: String,
+        entry: String,
+        classification: String,
+    },
+    /// A promotion would ignore the option.
+    OptionNeedsNewVersion {
+        profile: String,
+        entry: String,
+        option: &'static str,
     },
     /// Only `providerConfig` lists the version to add.
     PartlyListed {
@@ -83,7 +97,38 @@ impl fmt::Display for EditError {
             Self::Unlisted { kind, entry, hint } => {
                 write!(f, "no {kind} in the input lists {entry}{hint}")
             }
-            Self::AlreadyListed { profile, entry } => write!(f, "{profile} already lists {entry}"),
+            Self::AlreadyListed {
+                profile,
+                entry,
+                classification,
+            } => {
+                let advice = match classification {
+                    Classification::Preview => "use --classification supported to promote it",
+                    _ => "nothing to do",
+                };
+                write!(
+                    f,
+                    "{profile} already lists {entry} as {classification}; {advice}"
+                )
+            }
+            Self::NotPromotable {
+                profile,
+                entry,
+                classification,
+            } => write!(
+                f,
+                "{profile} lists {entry} as {classification}; only a preview version can be \
+                 promoted"
+            ),
+            Self::OptionNeedsNewVersion {
+                profile,
+                entry,
+                option,
+            } => write!(
+                f,
+                "{profile} already lists {entry}, and {option} only applies to a new version; \
+                 omit it"
+            ),
             Self::PartlyListed { profile, entry } => write!(
                 f,
                 "`providerConfig` of {profile} already lists {entry}, but `spec.machineImages` \
@@ -94,7 +139,7 @@ impl fmt::Display for EditError {
             Self::Uneditable { profile } => write!(
                 f,
                 "cannot edit {profile} without changing other values, probably because of a YAML \
-                 anchor; add the version manually"
+                 anchor; make the edit manually"
             ),
         }
     }

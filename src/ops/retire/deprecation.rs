@@ -111,6 +111,11 @@ fn retirement_stages(version: &ExpirableVersion<'_>, date: Option<Time>, now: Ti
         stages.push(("deprecated", Some(now)));
     }
     stages.extend(date.map(|date| ("expired", Some(date))));
+    build_stages(stages)
+}
+
+/// Builds a `lifecycle` from classifications and their start times.
+pub(crate) fn build_stages(stages: Vec<(&str, Option<Time>)>) -> Fragment {
     let new_entry = |name, text: &str| FragmentEntry::New(name, Fragment::Flow(json!(text)));
     block_list(stages.into_iter().map(|(classification, start)| {
         let mut entries = vec![new_entry("classification", classification)];

@@ -12,7 +12,7 @@ mod selection;
 mod upgrade_paths;
 mod usage;
 
-pub(super) use deprecation::deprecate_version;
+pub(super) use deprecation::{build_stages, deprecate_version};
 pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use forecast::{RetirementForecast, ShootOutlook};
 pub(crate) use plan::plan_retirement;

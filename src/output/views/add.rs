@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::time::Time;
-use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges};
+use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges, VersionAction};
 use crate::ops::assessment::Assessment;
 use crate::ops::diff::ChangeVerdict;
 use crate::ops::editing::find_rejections;
@@ -35,9 +35,9 @@ pub struct AddReport<'a> {
     #[serde(skip_serializing_if = "str::is_empty")]
     #[schemars(with = "Option<String>")]
     pub image: &'a str,
-    /// The new version.
+    /// The new or promoted version.
     pub name: &'a str,
-    /// The copied version.
+    /// The copied version. Equals `name` if the version was already listed.
     pub like: &'a str,
     /// The profile.
     pub profile: EditedObjectJson<'a>,
@@ -51,7 +51,7 @@ pub struct AddReport<'a> {
     pub artifacts: Vec<BlankReferenceJson<'a>>,
     /// Whether the provider is unsupported, so that `providerConfig` was not updated.
     pub provider_unknown: bool,
-    /// The machine types, grouped by selected flavor. Empty for Kubernetes versions.
+    /// The machine types, grouped by selected flavor. Empty for Kubernetes versions and promotions.
     pub flavors: Vec<FlavorGroupJson<'a>>,
     /// Whether the edit introduces errors, or the API server would reject the profile. The exit
     /// code is then 1.
@@ -209,13 +209,19 @@ impl<'a> AddReport<'a> {
         addition: &Addition<'_>,
         related: &RelatedChanges,
     ) -> Vec<String> {
-        let mut lines = vec![format!(
-            "added {} to {} ({}, copied from {})",
-            uses::entry_title(addition.entry),
-            messages::describe_object(addition.profile),
-            self.classification,
-            self.like
-        )];
+        let entry = uses::entry_title(addition.entry);
+        let profile = messages::describe_object(addition.profile);
+        let mut lines = vec![match related.action {
+            VersionAction::Add => format!(
+                "added {entry} to {profile} ({}, copied from {})",
+                self.classification, self.like
+            ),
+            VersionAction::Promote { expiration } => format!(
+                "promoted {entry} in {profile} {}",
+                describe_promotion(expiration)
+            ),
+            VersionAction::Keep => format!("{entry} is already supported in {profile}"),
+        }];
         if self.filled_artifacts > 0 {
             let references = pluralize(self.filled_artifacts, "image reference");
             lines.push(format!("set {references}"));
@@ -264,11 +270,14 @@ impl<'a> AddReport<'a> {
         related: &RelatedChanges,
     ) -> Document {
         let mut out = Document::default();
+        let origin = match related.action {
+            VersionAction::Add => format!(", copied from {}", self.like),
+            VersionAction::Promote { .. } | VersionAction::Keep => String::new(),
+        };
         out.heading(format!(
-            "{} in {}, copied from {} ({}:{})",
+            "{} in {}{origin} ({}:{})",
             format_entry_heading(addition.entry),
             describe_unquoted(addition.profile),
-            self.like,
             self.profile.place.file,
             self.line
         ));
@@ -300,7 +309,7 @@ impl<'a> AddReport<'a> {
         out
     }
 
-    fn describe_summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
+    fn describe_copy(&self) -> String {
         let mut text = format!(
             "The new version is classified as `{}`.",
             self.classification
@@ -319,13 +328,26 @@ impl<'a> AddReport<'a> {
             let differences = messages::join_with_and(&parts);
             text.push_str(&format!(" Unlike {}, it {differences}.", self.like));
         }
+        text
+    }
+
+    fn describe_summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
+        let (mut text, also) = match related.action {
+            VersionAction::Add => (self.describe_copy(), "also "),
+            VersionAction::Promote { expiration } => {
+                let promotion = describe_promotion(expiration);
+                (format!("The version is promoted {promotion}."), "also ")
+            }
+            VersionAction::Keep => ("The version is already supported.".to_owned(), ""),
+        };
         for version in describe_deprecations(related) {
-            text.push_str(&format!(" The edit also deprecates {version}."));
+            text.push_str(&format!(" The edit {also}deprecates {version}."));
         }
         if self.filled_artifacts > 0 {
             let references = pluralize(self.filled_artifacts, "image reference");
             text.push_str(&format!(" It has {references} from --artifacts."));
         } else if kind == EntryKind::ImageVersion
+            && related.action == VersionAction::Add
             && self.artifacts.is_empty()
             && !self.provider_unknown
         {
@@ -365,6 +387,11 @@ impl<'a> AddReport<'a> {
         }
         table
     }
+}
+
+fn describe_promotion(expiration: Option<Time>) -> String {
+    let date = expiration.map(|date| format!(" (still expires {})", messages::format_date(date)));
+    format!("from preview to supported{}", date.unwrap_or_default())
 }
 
 fn describe_deprecations(related: &RelatedChanges) -> impl Iterator<Item = String> {

@@ -57,7 +57,7 @@ fn follow_rollout_guide(dir: &Dir) {
             _ => panic!("unsupported command in the guide: {command}"),
         }
     }
-    assert_eq!((edits, checks), (4, 4));
+    assert_eq!((edits, checks), (6, 2));
 }
 
 /// The profile of the guide, with comments and quotes that the edits must keep.
@@ -87,9 +87,10 @@ fn rollout_with_plain_manifests() {
         versions(&spec["kubernetes"]),
         ["1.34.4", "1.34.3", "1.33.7"]
     );
+    assert_eq!(versions(&spec["machineImages"][0]), ["1877.3.0"]);
     assert_eq!(
-        versions(&spec["machineImages"][0]),
-        ["1877.2.0", "1877.3.0"]
+        spec["machineImages"][0]["versions"][0]["classification"],
+        "supported"
     );
     assert!(profile.contains("version: '1.34.3' # default"), "{profile}");
 }

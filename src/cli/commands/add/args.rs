@@ -8,11 +8,13 @@ use crate::cli::edits::EditInputArgs;
 use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::sources::values::{self, TimeArg};
 
-/// Add a Kubernetes or image version to a profile.
+/// Add a Kubernetes or image version, or promote one from preview.
 ///
 /// Uses an existing version as a template. The new version gets the same flavors, architectures and
 /// regions, and its own `providerConfig` entry. The expiration date and image references such as
 /// AMIs are not copied; pass the references with `--artifacts`, or fill them in afterwards.
+///
+/// With `--classification supported`, a version that is already listed as a preview is promoted.
 ///
 /// The output shows which flavor each machine type gets, which default versions change, and which
 /// Shoots will be upgraded automatically.
@@ -50,9 +52,10 @@ pub(in crate::cli) struct AddArgs {
     /// option, the expiration date is not changed.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, requires = "deprecate_previous")]
     pub notice: Option<TimeArg>,
-    /// Classification of the new version.
+    /// Classification of the version; `supported` promotes a listed preview.
     ///
-    /// Defaults to `supported`. A copy of a preview version defaults to `preview`.
+    /// Defaults to `preview` for a copy of a preview version and for a patch of a minor that is
+    /// only in preview, and otherwise to `supported`.
     #[arg(long, value_enum, value_name = "WORD")]
     pub classification: Option<NewClassification>,
 
@@ -90,6 +93,13 @@ pub(in crate::cli) struct AddArgs {
     pub format: AddFormat,
     #[command(flatten)]
     pub display: DisplayArgs,
+}
+
+impl AddArgs {
+    /// Whether a version that is already listed is promoted.
+    pub(super) fn promotes(&self) -> bool {
+        self.classification == Some(NewClassification::Supported)
+    }
 }
 
 /// Kind of version to add.
@@ -130,10 +140,11 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  Success
   1  The edit is rejected or breaks maintenance (blank image references do not count)
-  2  The version cannot be added, or the input is unreadable
+  2  The version cannot be added or promoted, or the input is unreadable
 
 Examples:
   cpcap add image gardenlinux 1877.3.0 --like 1877.2.0 -p profile.yaml --with landscape/
   cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
-  cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff";
+  cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff
+  cpcap add image gardenlinux 1877.3.0 --classification supported --deprecate-previous --write";

@@ -1,4 +1,4 @@
-//! `cpcap add`: adds a version to one or all profiles.
+//! `cpcap add`: adds or promotes a version in one or all profiles.
 
 pub(in crate::cli) mod args;
 
@@ -18,7 +18,7 @@ use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
     add_version,
 };
-use crate::ops::editing::{EditTarget, list_edit_targets};
+use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
 use crate::output::views::diff::EditEffects;
@@ -37,6 +37,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         notes_missing_export: args.format == AddFormat::Table,
         ..args.inputs.request(&paths)
     };
+    let verb = if args.promotes() { "Release" } else { "Add" };
     let command = EditCommand {
         mode: args.edit,
         display: args.display,
@@ -48,7 +49,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: args.all_profiles,
         force: args.force,
         may_need_server_side: false,
-        purpose: format!("Add {}", entry_title(entry).replace('`', "")),
+        purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
         add_to_landscape(args, entry, loaded, edits, io)
@@ -70,6 +71,7 @@ fn add_to_landscape(
         .transpose()?;
     let options = AddOptions {
         artifacts: artifacts.as_ref(),
+        promotes: args.promotes(),
         deprecate_previous: args.deprecate_previous,
         expiration: args
             .notice
@@ -79,7 +81,7 @@ fn add_to_landscape(
     };
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
-    for target in select_targets(args, entry, options, loaded, io)? {
+    for target in select_targets(args, entry, options, loaded)? {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
         let edit_inputs = EditInputs {
             sources: &edits.sources.clone(),
@@ -145,6 +147,14 @@ fn add_to_landscape(
                     io.complain(&error.to_string());
                 }
             }
+            (Err(AddError::Edit(error @ EditError::AlreadyListed { .. })), Some(_)) => {
+                let landscape = loaded.landscape().map(|name| format!("[{name}] "));
+                io.complain(&format!(
+                    "{}skipped: {error}",
+                    landscape.unwrap_or_default()
+                ));
+                continue;
+            }
             (Err(_), Some(target)) => io.complain(&format!(
                 "cannot edit CloudProfile `{}`; no files were changed",
                 target.name
@@ -165,7 +175,6 @@ fn select_targets(
     entry: EntryKey<'_>,
     options: AddOptions<'_>,
     loaded: &LoadedInputs<'_>,
-    io: &mut Io<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
     if !args.all_profiles {
         return Ok(vec![None]);
@@ -183,16 +192,6 @@ fn select_targets(
             .require_known_profiles(&names)
             .map_err(CliError::operation)?;
     }
-    targets.retain(|target| {
-        let exists = target.entries.iter().any(|name| name == entry.name);
-        if exists {
-            io.complain(&format!(
-                "skipped CloudProfile `{}`, which already lists {}",
-                target.name, entry.name
-            ));
-        }
-        !exists
-    });
     Ok(targets.into_iter().map(Some).collect())
 }
 
@@ -253,9 +252,14 @@ fn record_edit(
     );
     report.remedies().for_each(|remedy| edits.add_hint(remedy));
     if args.deprecate_previous && report.deprecated.is_empty() {
-        edits.warn(format!(
-            "warning: {profile} has no previous version to deprecate"
-        ));
+        edits.warn(match related.stays_in_preview {
+            true => format!(
+                "note: {} stays in preview in {profile}, so nothing is deprecated; use \
+                 --classification supported to release it",
+                report.name
+            ),
+            false => format!("warning: {profile} has no previous version to deprecate"),
+        });
     }
     if report.provider_unknown {
         edits.warn(format!(

@@ -29,8 +29,8 @@ use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 pub(in crate::cli) struct MigrateArgs {
     /// Files, directories, globs, or `-` for stdin.
     ///
-    /// Optional with `--profile`, `--landscape` or `--render`.
-    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "landscape", "render"])]
+    /// Optional with `--write`, `--diff`, `--profile`, `--landscape` or `--render`.
+    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "landscape", "render", "write", "diff"])]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
@@ -43,7 +43,7 @@ pub(in crate::cli) struct MigrateArgs {
     /// Assign a capability value to machine types.
     ///
     /// GLOB selects machine types by name. Other machine types stay unrestricted: they support
-    /// every value of the capability. Can be repeated.
+    /// every value of the capability. Can be repeated; the first matching pattern applies.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
     /// Add capabilities that cpcap detects in the profile.

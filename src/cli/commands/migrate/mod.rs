@@ -28,7 +28,8 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         mode: args.edit,
         display: args.display,
         format: ReportFormat::Data,
-        edit_all: false,
+        // A migration covers every profile in the input.
+        edit_all: true,
         force: args.force,
         may_need_server_side: true,
         purpose: "Migrate to machine capabilities".to_owned(),
