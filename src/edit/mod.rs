@@ -36,5 +36,8 @@ pub(crate) use restructure::{
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
 pub(crate) use secret_lines::find_secret_lines;
-pub(crate) use transfer::{FileTexts, Transfer, changed_paths, first_difference};
+pub(crate) use transfer::{
+    FileTexts, SourceEdit, Transfer, ValueOrigin, apply_source_edits, changed_paths,
+    first_difference, input_files, replaced_paths,
+};
 pub(crate) use unified_diff::unified_diff;

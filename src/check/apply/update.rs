@@ -13,6 +13,7 @@ use crate::check::apply::object::object_name;
 use crate::check::apply::simulation::{ObjectChange, Simulation, simulate_changes};
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::lint::{self, LintOutcome, LintRequest, LintedUpdate};
+use crate::check::rules::change::version_drift;
 use crate::check::rules::size::client_side_apply;
 use crate::check::rules::{self, RuleCheck};
 
@@ -138,7 +139,10 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
         .filter(is_from_store)
         .filter(|finding| seen.insert((key(finding), finding.message.clone())))
     {
-        finding.fix = fixes.get(&key(&finding)).cloned().flatten();
+        // Only the store knows the running version.
+        if finding.rule != version_drift::RULE.name {
+            finding.fix = fixes.get(&key(&finding)).cloned().flatten();
+        }
         findings.push(finding);
     }
 }

@@ -17,6 +17,8 @@ pub(super) struct FileDependencies {
     needed_by: BTreeMap<FileId, BTreeSet<FileId>>,
     /// The files with the deployed revisions of each file's objects.
     replaces: HashMap<FileId, BTreeSet<FileId>>,
+    /// The exports, which decide whether an object is created or updated.
+    exports: BTreeSet<FileId>,
     /// Set if objects may be paired regardless of their names, so the job cannot be split.
     is_indivisible: bool,
 }
@@ -59,6 +61,13 @@ impl FileDependencies {
         let targets = snapshot.input;
         let mut dependencies = Self {
             is_indivisible: job.judged.len() == 1 && !job.old.is_empty(),
+            exports: sources
+                .deployment()
+                .stored_files
+                .iter()
+                .copied()
+                .map(FileId)
+                .collect(),
             ..Self::default()
         };
         for item in targets
@@ -116,14 +125,14 @@ impl FileDependencies {
             };
         }
         let affected = self.dependents(files);
-        let mut required = self.dependencies(&affected);
+        let mut required = self.dependencies(&(&affected | &self.exports));
         let old: BTreeSet<FileId> = required
             .iter()
             .filter_map(|file| self.replaces.get(file))
             .flatten()
             .copied()
             .collect();
-        let old = self.dependencies(&old);
+        let old = self.dependencies(&(&old | &self.exports));
         required.extend(&old);
         let select = |inputs: &[InputFile], files: &BTreeSet<FileId>| {
             inputs

@@ -3,6 +3,7 @@
 
 mod dependencies;
 mod regressions;
+mod running_versions;
 mod selection;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -20,6 +21,8 @@ pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
 use dependencies::{FileDependencies, JobScope};
 use regressions::RegressionIndex;
+pub(crate) use running_versions::is_drift;
+use running_versions::write_running_versions;
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
 
 /// The maximum number of rounds. One fix can enable another.
@@ -58,6 +61,19 @@ pub struct FixResult {
 }
 
 impl FixResult {
+    fn unfixed(sources: &Sources, outcome: LintOutcome) -> Self {
+        Self {
+            sources: sources.clone(),
+            outcome,
+            fixed: BTreeMap::new(),
+        }
+    }
+
+    /// Updates the remaining findings after an edit of `sources`.
+    pub(crate) fn lint_again(&mut self, job: FixJob<'_>) {
+        self.outcome = lint_job(&self.sources, job);
+    }
+
     /// How many findings were fixed.
     #[must_use]
     pub fn count(&self) -> usize {
@@ -69,7 +85,7 @@ impl FixResult {
         for file in files {
             self.sources.replace(*file, before.get(*file).text());
         }
-        self.outcome = lint_job(&self.sources, job);
+        self.lint_again(job);
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
@@ -126,11 +142,6 @@ pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResul
 
 /// Applies the fixes in a result of [`lint_applied`].
 pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
-    let mut fixed = FixResult {
-        sources: sources.clone(),
-        outcome,
-        fixed: BTreeMap::new(),
-    };
     // Rewriting an undecodable file would corrupt it.
     let changeable: BTreeSet<FileId> = job
         .judged
@@ -138,15 +149,31 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         .filter(|input| input.fault.is_none() && job.files.contains(&input.file))
         .map(|input| input.file)
         .collect();
+    let job = FixJob {
+        files: &changeable,
+        ..job
+    };
+    let versions = write_running_versions(sources, outcome, job);
+    let mut result = fix_in_rounds(&versions.sources, versions.outcome, job);
+    for (file, findings) in versions.fixed {
+        result.fixed.entry(file).or_default().extend(findings);
+    }
+    result
+}
+
+/// Applies the fixes that introduce no errors. `job` must only have files that can be rewritten.
+fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
+    let mut fixed = FixResult::unfixed(sources, outcome);
     let fixable = fixed.outcome.findings.iter().filter(|finding| {
-        finding
-            .fix
-            .as_ref()
-            .is_some_and(|fix| fix.safe || job.with_unsafe)
+        !is_drift(finding)
+            && finding
+                .fix
+                .as_ref()
+                .is_some_and(|fix| fix.safe || job.with_unsafe)
     });
     let mut pending_files: BTreeSet<FileId> = fixable
         .map(|finding| finding.place.file)
-        .filter(|file| changeable.contains(file))
+        .filter(|file| job.files.contains(file))
         .collect();
     if pending_files.is_empty() {
         return fixed;
@@ -183,7 +210,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         // Retry rejected fixes only in files that this round affected.
         pending_files = dependencies
             .dependents(&changed)
-            .intersection(&changeable)
+            .intersection(job.files)
             .copied()
             .collect();
         if pending_files.is_empty() {
@@ -270,6 +297,15 @@ impl<'a> FixRound<'a> {
         );
     }
 
+    /// The running versions that [`write_running_versions`] has left alone.
+    fn list_drifts(&self) -> BTreeSet<FindingKey> {
+        let findings = self.before.findings.iter();
+        findings
+            .filter(|finding| is_drift(finding))
+            .map(finding_key)
+            .collect()
+    }
+
     fn select_candidates(&self, rejected: &BTreeSet<FindingKey>) -> Vec<FixCandidate<'a>> {
         let FixJob {
             files, with_unsafe, ..
@@ -306,7 +342,7 @@ impl<'a> FixRound<'a> {
     /// Tries all fixes at once, and falls back to one file at a time. Also returns the lint result
     /// if it covers all of them.
     fn fix_files(self, dependencies: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
-        let mut rejected = BTreeSet::new();
+        let mut rejected = self.list_drifts();
         let selected = self.select_candidates(&rejected);
         let files_to_fix: BTreeSet<FileId> =
             selected.iter().map(|candidate| candidate.file).collect();
@@ -322,7 +358,10 @@ impl<'a> FixRound<'a> {
             .map_or_else(Default::default, |(file, after)| (vec![file], Some(after)));
         }
         let mut together = self.without_side_effects(selected, &mut rejected);
-        let mut alone: BTreeSet<FileId> = rejected.iter().map(|(file, ..)| *file).collect();
+        let mut alone: BTreeSet<FileId> = rejected
+            .difference(&self.list_drifts())
+            .map(|(file, ..)| *file)
+            .collect();
         together.retain(|candidate| !alone.contains(&candidate.file));
         let mut after = None;
         if !together.is_empty() {
@@ -368,7 +407,7 @@ impl<'a> FixRound<'a> {
 
     /// Fixes one file and returns it with its lint result.
     fn fix_file(self, file: FileId) -> Option<(FixedFile, LintOutcome)> {
-        let mut rejected = BTreeSet::new();
+        let mut rejected = self.list_drifts();
         for _ in 0..MAX_ROUNDS {
             let candidates = self.select_candidates(&rejected);
             if candidates.is_empty() {

@@ -9,6 +9,7 @@
 mod changes;
 mod origins;
 mod rewrite;
+mod values;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt;
@@ -16,16 +17,19 @@ use std::fmt;
 use super::patch::{apply_edits, spans_conflict};
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
-use crate::base::source::{FileId, Sources, Span};
+use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml;
 
 use changes::{Change, Operation, find_changes};
 use origins::{OriginIndex, SourceDocument};
+pub(crate) use values::{SourceEdit, ValueOrigin, apply_source_edits, replaced_paths};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
 const MAX_ATTEMPTS: usize = 12;
 /// The maximum number of renderer runs for one object.
 const MAX_ROUNDS: usize = 100;
+/// Up to this many changes are repeated one by one if they do not render together.
+const MAX_SEPARATED: usize = 4;
 
 /// The new contents of edited files.
 pub(crate) type FileTexts = BTreeMap<FileId, String>;
@@ -78,10 +82,10 @@ impl Transfer<'_> {
         let original = rendered.clone();
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
-        let mut rounds = 0..MAX_ROUNDS;
+        let (mut rounds, mut limit) = (0..MAX_ROUNDS, usize::MAX);
         while let Some(path) = first_difference(&rendered, self.intended) {
             let attempt = match rounds.next() {
-                Some(_) => self.attempt(texts, &rendered, &failures),
+                Some(_) => self.attempt(texts, &rendered, &failures, limit),
                 None => Err(UnresolvedChange::new(&path)),
             };
             let (trial, mut failed) =
@@ -91,9 +95,16 @@ impl Transfer<'_> {
                 .as_ref()
                 .map(|text| changed_paths(text, self.intended));
             failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
+            // An error does not show which of the edits caused it.
+            if result.is_none() && (2..=MAX_SEPARATED).contains(&failed.len()) {
+                limit = 1;
+                continue;
+            }
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
-                Some(result) if failed.is_empty() => (*texts, rendered) = (trial, result),
+                Some(result) if failed.is_empty() => {
+                    (*texts, rendered, limit) = (trial, result, usize::MAX)
+                }
                 _ => failed
                     .into_iter()
                     .for_each(|path| *failures.entry(path).or_default() += 1),
@@ -125,13 +136,14 @@ impl Transfer<'_> {
         documents
     }
 
-    /// Makes the outermost changes to one list, each in its best untried origin. Returns the new
-    /// texts and the attempted paths, or else a change that has no origin left.
+    /// Makes up to `limit` of the outermost changes to one list, each in its best untried origin.
+    /// Returns the new texts and the attempted paths, or else a change that has no origin left.
     fn attempt(
         &self,
         texts: &FileTexts,
         rendered: &str,
         failures: &HashMap<String, usize>,
+        limit: usize,
     ) -> Result<(FileTexts, HashSet<String>), UnresolvedChange> {
         let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
         let changes = find_changes(&current, (self.intended, &intended));
@@ -154,7 +166,10 @@ impl Transfer<'_> {
             )
         };
         let first = section().map(order).min();
-        for change in section().filter(|change| Some(order(change)) == first) {
+        for change in section()
+            .filter(|change| Some(order(change)) == first)
+            .take(limit)
+        {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let mut candidates = index.origins(change).into_iter().filter_map(|origin| {
                 let document = &documents[origin.document];
@@ -218,6 +233,22 @@ impl Transfer<'_> {
             Some((*file, Span::at(spec + 1).start))
         })
     }
+}
+
+/// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
+pub(crate) fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
+    let mut on_disk: HashMap<&str, FileId> = HashMap::new();
+    for (file, source) in sources
+        .iter()
+        .filter(|(_, source)| source.rendered_from().is_none())
+    {
+        on_disk.entry(source.path()).or_insert(file);
+    }
+    let inputs = rendered.rendered_from().unwrap_or_default().iter();
+    let paths = inputs
+        .map(|file| sources.get(*file).path())
+        .chain([rendered.path()]);
+    paths.filter_map(|path| on_disk.remove(path)).collect()
 }
 
 /// Insertions at the same offset are concatenated, so they do not overlap.

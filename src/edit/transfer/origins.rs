@@ -266,7 +266,10 @@ fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId
 }
 
 /// Returns the object's name, and the keys and names on the way to a rendered collection.
-fn collect_labels<'t>(tree: &'t Tree<'_>, ancestors: &[(Step<'t>, NodeId)]) -> Vec<&'t str> {
+pub(super) fn collect_labels<'t>(
+    tree: &'t Tree<'_>,
+    ancestors: &[(Step<'t>, NodeId)],
+) -> Vec<&'t str> {
     let label = |(step, node): &(Step<'t>, NodeId)| match *step {
         Step::Root => string_field(tree, tree.get(*node, "metadata")?.value, "name"),
         Step::Key(name) | Step::Item((name, _)) => Some(name),
@@ -275,7 +278,7 @@ fn collect_labels<'t>(tree: &'t Tree<'_>, ancestors: &[(Step<'t>, NodeId)]) -> V
     ancestors.iter().filter_map(label).collect()
 }
 
-fn label_score(tree: &Tree<'_>, node: NodeId, labels: &[&str]) -> f64 {
+pub(super) fn label_score(tree: &Tree<'_>, node: NodeId, labels: &[&str]) -> f64 {
     let steps = tree.way_to(tree.span(node).start).into_iter();
     let names = steps.filter_map(|step| match step {
         TreeStep::Key(key) => Some(key),

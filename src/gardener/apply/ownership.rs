@@ -2,6 +2,7 @@
 
 use serde_json::Value as Json;
 
+use super::merge::LAST_APPLIED;
 use crate::base::model::cursor::Cursor;
 
 /// Every complete manifest sets one of these, and a controller that adds entries sets none.
@@ -14,6 +15,29 @@ pub(super) const PATCHING_DEPLOYERS: [&str; 5] = [
     "helm-controller",
     "kubectl-client-side-apply",
 ];
+
+/// Whether a stored Shoot shows that a deployer, and not maintenance, gave a pool its image version.
+pub(crate) fn was_image_deployed(stored: Cursor<'_>, pool: &str, version: &str) -> bool {
+    let annotation = stored
+        .field("metadata")
+        .field("annotations")
+        .field(LAST_APPLIED);
+    let applied: Json = serde_json::from_str(*annotation.string()).unwrap_or_default();
+    let mut workers = applied["spec"]["provider"]["workers"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    let owners = FieldOwners::for_spec(stored)
+        .field("provider")
+        .field("workers")
+        .entry("name", pool);
+    workers.any(|worker| worker["name"] == pool && worker["machine"]["image"]["version"] == version)
+        || owners
+            .field("machine")
+            .field("image")
+            .field("version")
+            .includes_deployer()
+}
 
 /// The field sets that include one stored value.
 #[derive(Clone, Debug, Default)]

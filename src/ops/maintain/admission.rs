@@ -11,7 +11,7 @@ use crate::gardener::shoot::Rejection;
 /// The `fault` of a version whose update is rejected.
 pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
 
-/// The maximum number of rejections that a reason lists.
+/// The maximum number of rejections that a reason lists, unless all are requested.
 const MAX_REJECTIONS: usize = 3;
 
 /// Turns every update in a window into a failure.
@@ -19,6 +19,7 @@ pub(super) fn reject_window(
     window: &mut WindowForecast<'_>,
     rejections: &[Rejection<'_>],
     cluster: &Cluster<'_>,
+    lists_all: bool,
 ) {
     let describe = |rejection: &Rejection<'_>| {
         let cause = describe_rejection(&rejection.cause);
@@ -27,7 +28,12 @@ pub(super) fn reject_window(
             None => cause,
         }
     };
-    let errors = truncate_list(rejections.iter().map(describe), MAX_REJECTIONS, "and ");
+    let limit = if lists_all {
+        rejections.len()
+    } else {
+        MAX_REJECTIONS
+    };
+    let errors = truncate_list(rejections.iter().map(describe), limit, "and ");
     window.fails = true;
     for version in &mut window.versions {
         if let Some(target) = version.after.take() {

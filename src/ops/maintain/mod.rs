@@ -4,6 +4,7 @@
 mod admission;
 mod artifact;
 mod calendar;
+mod cleanup;
 mod node_totals;
 mod nodes;
 mod profile;
@@ -30,6 +31,7 @@ pub(super) use artifact::{find_pool_artifact, find_pool_reference, select_pool_f
 pub(crate) use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
+pub(crate) use cleanup::{SettingChange, WindowCleanup, list_cleanups};
 pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;

@@ -59,7 +59,7 @@ pub(super) fn report_shoot<'v>(
         }
         let mut report = reporter.report_window(&simulated);
         if !window.rejections.is_empty() {
-            reject_window(&mut report, &window.rejections, &cluster);
+            reject_window(&mut report, &window.rejections, &cluster, options.explain);
         }
         report
     };

@@ -10,6 +10,7 @@ use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Sources;
+use crate::ops::maintain::cleanup::explain_cleanups;
 use crate::ops::maintain::nodes::explain_node_effects;
 use crate::ops::maintain::shoot::report_shoot;
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
@@ -62,6 +63,7 @@ impl<'v> FleetSimulator<'v> {
         });
         let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
         explain_node_effects(&mut forecast, item, shoot);
+        explain_cleanups(&mut forecast, item);
         forecast
     }
 }

@@ -7,8 +7,8 @@ use crate::gardener::matching::{Matcher, count_occurrence};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
-    CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions,
-    TableRow, empty_table, merge_rows,
+    CellValue, EmptyTable, MachineTypeDetails, ProfileTable, TableColumn, TableFilters, TableKind,
+    TableOptions, TableRow, empty_table, merge_rows,
 };
 
 /// A zone of a region, or a region without zones.
@@ -33,7 +33,13 @@ pub(super) fn build_machine_type_table<'t>(
             is_usable(machine.machine_type.usable.value),
         )
     });
-    build_availability_table(matcher, types.collect(), options)
+    let mut table = build_availability_table(matcher, types.collect(), options)?;
+    let regions: Vec<_> = matcher.profile().regions.iter().collect();
+    let details = machines
+        .iter()
+        .map(|machine| MachineTypeDetails::new(machine.machine_type, &regions));
+    table.machine_types = details.collect();
+    Ok(table)
 }
 
 pub(super) fn build_volume_type_table<'t>(

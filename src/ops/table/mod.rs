@@ -8,6 +8,7 @@ mod distinctions;
 mod filter;
 mod grouping;
 mod images;
+mod machine_types;
 mod regions;
 
 use std::borrow::Cow;
@@ -23,6 +24,7 @@ use crate::gardener::matching::{Matcher, NamePattern};
 
 pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub(crate) use machine_types::MachineTypeDetails;
 pub use regions::{
     ArtifactAvailability, RegionRowDetails, RegionalArtifact, build_region_table as regions,
 };
@@ -96,6 +98,8 @@ pub struct ProfileTable<'t> {
     /// The distinct flavors of the columns. Used only by [`TableKind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
     pub(crate) distinctions: Distinctions<'t>,
+    /// The machine types in profile order. Used only by [`TableKind::MachineTypes`].
+    pub(crate) machine_types: Vec<MachineTypeDetails<'t>>,
     /// The cells, indexed by row key and column key.
     pub(crate) cells: Vec<CellValue<'t>>,
     /// The number of column keys.
@@ -307,6 +311,7 @@ fn empty_table<'t>(
         columns,
         flavors: Vec::new(),
         distinctions: Distinctions::default(),
+        machine_types: Vec::new(),
         cells: Vec::new(),
         column_keys: 0,
     }

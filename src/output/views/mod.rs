@@ -6,6 +6,7 @@ pub(crate) mod check;
 pub mod config;
 pub mod diff;
 pub(crate) mod edit_review;
+mod machine_types;
 pub mod maintain;
 pub mod match_;
 pub mod migrate;

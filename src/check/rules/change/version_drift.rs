@@ -2,9 +2,11 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
+use crate::base::model::version::Version;
 use crate::base::source::units::UnitId;
 use crate::check::rules::FindingBuilder;
-use crate::gardener::apply::VersionField;
+use crate::edit::replace_scalar;
+use crate::gardener::apply::{VersionField, was_image_deployed};
 
 rule!(
     "change/version-drift",
@@ -28,12 +30,72 @@ pub(crate) fn report_actual(
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(*stored.version)
-        .also_in_object(export, stored.version.span, "stored version")
-        .help(format!(
-            "if Gardener updated the Shoot during maintenance, set {version} in the manifest to \
-             keep that update"
-        ));
+        .also_in_object(export, stored.version.span, "stored version");
+    let title = format!("set the running version {version}");
+    let edit = replace_scalar(shoot.text, field.version, *stored.version);
+    let report = match find_cause(shoot, field, export, stored) {
+        DriftCause::Maintenance => report
+            .help(format!(
+                "if Gardener updated the Shoot during maintenance, set {version} in the manifest \
+                 to keep that update"
+            ))
+            .maybe_safe_fix(title, edit),
+        DriftCause::Rollback => report
+            .help(format!(
+                "set {version} in the manifest, unless it rolls the image back on purpose"
+            ))
+            .maybe_unsafe_fix(title, edit),
+        DriftCause::PendingUpdate => {
+            report.help("the manifest has an update that is not applied yet")
+        }
+    };
     RULE.reporter_of(shoot, out).report(report);
+}
+
+/// The likely reason why a manifest and its stored Shoot have different versions.
+enum DriftCause {
+    Maintenance,
+    /// The manifest may have been given an older image version deliberately.
+    Rollback,
+    /// The manifest has a newer version or another image.
+    PendingUpdate,
+}
+
+fn find_cause(
+    shoot: &DecodedObject<'_>,
+    field: &VersionField<'_>,
+    export: &DecodedObject<'_>,
+    stored: &VersionField<'_>,
+) -> DriftCause {
+    let versions = Version::parse(*field.version).zip(Version::parse(*stored.version));
+    if field.image != stored.image || versions.is_none_or(|(written, running)| written >= running) {
+        return DriftCause::PendingUpdate;
+    }
+    // Kubernetes cannot be rolled back.
+    let Some((_, pool)) = field.pool.filter(|_| field.image.is_some()) else {
+        return DriftCause::Maintenance;
+    };
+    // Another machine type may need the older version.
+    if read_machine_type(shoot, field) != read_machine_type(export, stored)
+        || was_image_deployed(export.cursor(), pool, *stored.version)
+    {
+        DriftCause::Rollback
+    } else {
+        DriftCause::Maintenance
+    }
+}
+
+fn read_machine_type<'a>(
+    shoot: &'a DecodedObject<'_>,
+    field: &VersionField<'_>,
+) -> Option<&'a str> {
+    let workers = shoot
+        .cursor()
+        .field("spec")
+        .field("provider")
+        .field("workers");
+    let types = workers.list(|worker| *worker.field("machine").field("type").string());
+    types.get(field.pool?.0).copied()
 }
 
 /// Reports a version that maintenance updates to `target` under the old profile.

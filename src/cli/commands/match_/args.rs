@@ -14,6 +14,7 @@ use crate::sources::values::ImageSelector;
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
        cpcap match [OPTIONS] --image <NAME> [PATH]...
+       cpcap match [OPTIONS] --region <REGION> [PATH]...
        cpcap match [OPTIONS] --bastion [PATH]...";
 
 /// Find compatible machine types and images.
@@ -23,7 +24,7 @@ cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
 /// compatible with it, as the Gardener Dashboard does.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES, override_usage = USAGE)]
-#[command(group(ArgGroup::new("names").args(["machine_types", "images", "bastion"]).required(true).multiple(true)))]
+#[command(group(ArgGroup::new("names").args(["machine_types", "images", "regions", "bastion"]).required(true).multiple(true)))]
 #[command(mut_arg("quiet", |arg| arg.help("Print only compatible names, one per line")))]
 pub(in crate::cli) struct MatchArgs {
     /// Files, directories or globs with profiles, or `-` for stdin.
@@ -55,8 +56,9 @@ pub(in crate::cli) struct MatchArgs {
     pub bastion: bool,
     /// Require the image to be available in REGION.
     ///
-    /// With `--image` or `--explain`, also shows the image reference, such as the AMI. By default,
-    /// all regions are checked and identical results are grouped. Can be repeated.
+    /// Shows the CPUs, memory, GPUs and unavailable zones of each machine type. On its own, lists all
+    /// machine types. With `--image` or `--explain`, also shows the image reference, such as the AMI.
+    /// By default, all regions are checked and identical results are grouped. Can be repeated.
     #[arg(long = "region", short = 'r', value_name = "REGION")]
     pub regions: Vec<String>,
 
@@ -115,8 +117,12 @@ pub(in crate::cli) struct MatchArgs {
 
 impl MatchArgs {
     pub(crate) fn query(&self) -> Query {
+        let mut machine_types = self.machine_types.clone();
+        if machine_types.is_empty() && self.images.is_empty() && !self.bastion {
+            machine_types.extend(NamePattern::new("*"));
+        }
         Query {
-            machine_types: self.machine_types.clone(),
+            machine_types,
             images: ImageSelector::names(&self.images),
             versions: ImageSelector::versions(&self.images, &self.versions),
         }

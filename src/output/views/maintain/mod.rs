@@ -5,6 +5,7 @@ mod csv;
 mod document;
 mod nodes;
 mod projects;
+mod settings;
 mod summary;
 mod updates;
 

@@ -6,7 +6,8 @@ use serde::Serialize;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
 use crate::ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
-use crate::output::views::maintain::updates::describe_date;
+use crate::output::views::maintain::settings::{ChangedSetting, list_changed_settings};
+use crate::output::views::maintain::updates::{describe_date, write_omitted};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The output of `cpcap maintain --format json`.
@@ -18,6 +19,9 @@ pub(crate) struct MaintainJson<'a> {
     /// What each window does to the nodes of each pool. Hibernated Shoots have none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     nodes: Vec<JsonPoolUpdate<'a>>,
+    /// The settings that the updates remove or rewrite, by date.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    settings: Vec<ChangedSetting>,
 }
 
 /// What a window does to the nodes of a pool.
@@ -55,6 +59,7 @@ impl<'a> MaintainJson<'a> {
         Self {
             report: &forecast.report,
             nodes: nodes.collect(),
+            settings: list_changed_settings(forecast),
         }
     }
 }
@@ -79,11 +84,4 @@ pub(super) fn write_nodes(dates: &[NodesOnDate], limit: usize, out: &mut Documen
     }
     out.push(DocumentBlock::Table(table));
     write_omitted(dates.len().saturating_sub(limit), out);
-}
-
-/// Counts the rows that a table omits, if any.
-pub(super) fn write_omitted(count: usize, out: &mut Document) {
-    if count > 0 {
-        out.wrapped(1, format!("and {count} more (--expand shows all)"));
-    }
 }

@@ -11,6 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::MaintenanceForecast;
 use crate::output::csv::write_record;
+use crate::output::views::maintain::settings::describe_changed_settings;
 use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, share_layout};
 
@@ -43,6 +44,9 @@ struct UpdatedShoot<'a> {
     created_by: Option<String>,
     /// Its updates, in the order in which they happen.
     updates: Vec<ShootUpdate<'a>>,
+    /// What they do to its settings. JSON has this in `settings`.
+    #[serde(skip)]
+    changes: Vec<String>,
 }
 
 impl<'a> ProjectUpdates<'a> {
@@ -61,6 +65,7 @@ impl<'a> ProjectUpdates<'a> {
                 profile: shoot.profile.qualified(),
                 created_by: ownership.created_by,
                 updates,
+                changes: describe_changed_settings(shoot, item),
             });
         }
         let projects = by_project.into_iter().map(|((name, owner), mut shoots)| {
@@ -92,6 +97,11 @@ impl<'a> ProjectUpdates<'a> {
             out.push(DocumentBlock::Table(table));
             if let Some(creators) = project.list_creators() {
                 out.wrapped(0, format!("Created by: {creators}"));
+            }
+            for shoot in &project.shoots {
+                for changes in &shoot.changes {
+                    out.wrapped(1, format!("{}, {changes}", shoot.name));
+                }
             }
             let mut explained = HashSet::new();
             for (_, update) in project.updates() {

@@ -10,9 +10,12 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
-use crate::output::views::maintain::nodes::{write_nodes, write_omitted};
+use crate::output::views::maintain::nodes::write_nodes;
 use crate::output::views::maintain::projects::ProjectUpdates;
-use crate::output::views::maintain::updates::{describe_date, list_updates};
+use crate::output::views::maintain::settings::{
+    ChangedSetting, list_changed_settings, write_settings,
+};
+use crate::output::views::maintain::updates::{describe_date, list_updates, write_omitted};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The maximum number of rows per section on a terminal.
@@ -30,6 +33,9 @@ pub(crate) struct MaintenanceSummary<'a> {
     groups: Vec<UpdateGroup<'a>>,
     /// The nodes that the updates drain, by date.
     nodes: Vec<NodesOnDate>,
+    /// The settings that the updates remove or rewrite, by date.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    settings: Vec<ChangedSetting>,
     /// With `--group-by project`: the projects that have updates or failures, by name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub projects: Option<ProjectUpdates<'a>>,
@@ -128,6 +134,7 @@ impl<'a> MaintenanceSummary<'a> {
             shoots,
             groups,
             nodes: forecast.nodes_by_date(),
+            settings: list_changed_settings(forecast),
             projects: None,
         }
     }
@@ -168,7 +175,7 @@ impl<'a> MaintenanceSummary<'a> {
         out
     }
 
-    /// Renders one table for each outcome, and one for the nodes.
+    /// Renders one table for each outcome, one for the changed settings and one for the nodes.
     pub(crate) fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
         let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
@@ -206,6 +213,7 @@ impl<'a> MaintenanceSummary<'a> {
                 out.remark(|out| out.wrapped(1, text));
             }
         }
+        write_settings(&self.settings, limit, &mut out);
         write_nodes(&self.nodes, limit, &mut out);
         out
     }

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::ops::maintain::{ShootForecast, UpdateOutcome};
+use crate::output::Document;
 
 /// An update of one version of a Shoot, in one or more worker pools.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -90,4 +91,11 @@ pub(crate) fn list_updates<'a>(shoot: &'a ShootForecast<'a>) -> Vec<ShootUpdate<
 /// Names the window in which an update happens.
 pub(super) fn describe_date(date: Option<Time>) -> String {
     date.map_or_else(|| "next window".to_owned(), Time::date)
+}
+
+/// Counts the rows that a table omits, if any.
+pub(super) fn write_omitted(count: usize, out: &mut Document) {
+    if count > 0 {
+        out.wrapped(1, format!("and {count} more (--expand shows all)"));
+    }
 }

@@ -26,6 +26,7 @@ use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
 };
 use crate::output::Document;
+use crate::output::views::machine_types::write_machine_types;
 
 pub use artifacts::ArtifactContext;
 pub(crate) use artifacts::render_by_machine_type as artifacts;
@@ -156,6 +157,11 @@ pub(crate) fn render_text(
             bastion::write(view, bastion, options, &mut out);
             continue;
         }
+        write_machine_types(
+            &regions::describe_machine_types(view),
+            options.expand,
+            &mut out,
+        );
         let (machines, images) = (view.answers.machines.len(), view.image_count());
         match view.answers.asked {
             _ if options.explain => pairs::write(view, options, &mut out),

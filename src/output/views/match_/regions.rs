@@ -1,7 +1,8 @@
 //! Checks whether machine types and artifacts are available in the requested regions.
 
-use crate::gardener::matching::regions_without_machine_type;
+use crate::gardener::matching::{QueriedSide, regions_without_machine_type};
 use crate::gardener::provider::lookup::InRegions;
+use crate::ops::table::MachineTypeDetails;
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts};
@@ -16,6 +17,30 @@ pub(super) fn regions_without_type<'t>(
         .map(|region| *region.name)
         .filter(|region| view.regions.contains(region))
         .collect()
+}
+
+/// Describes the requested machine types, or those that are compatible with the requested images.
+/// Empty without `--region`.
+pub(super) fn describe_machine_types<'t>(
+    view: &MatchView<'_, '_, 't>,
+) -> Vec<MachineTypeDetails<'t>> {
+    if !view.in_regions || view.regions.is_empty() {
+        return Vec::new();
+    }
+    let groups = view.answers.machines.iter().filter(|group| {
+        view.answers.asked != QueriedSide::Image
+            || group.images.iter().any(|image| !image.fitting.is_empty())
+    });
+    let mut machines: Vec<usize> = groups.flat_map(|group| &group.machines).copied().collect();
+    machines.sort_unstable();
+    let regions = view.matcher.profile().regions.iter();
+    let regions: Vec<_> = regions
+        .filter(|region| view.regions.contains(&*region.name))
+        .collect();
+    let describe = |index: usize| {
+        MachineTypeDetails::new(view.matcher.machines()[index].machine_type, &regions)
+    };
+    machines.into_iter().map(describe).collect()
 }
 
 /// Returns whether a requested region has both the machine type and an artifact. Unknown artifacts

@@ -35,7 +35,9 @@ fn csv_header(kind: TableKind) -> &'static str {
         TableKind::Flavors => {
             "file,profile,machine_type,architecture,usable,image,version,classification,flavor,capabilities,compatible,selected"
         }
-        TableKind::MachineTypes => "file,profile,machine_type,usable,region,zone,available",
+        TableKind::MachineTypes => {
+            "file,profile,machine_type,usable,region,zone,available,cpu,memory,gpu"
+        }
         TableKind::VolumeTypes => "file,profile,volume_type,usable,region,zone,available",
         TableKind::Regions => {
             "file,profile,image,version,classification,flavor,capabilities,region,found,field,artifact"
@@ -61,12 +63,19 @@ fn write_records(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<(
         .iter()
         .map(|cell| cell_text(table.kind, cell))
         .collect();
-    for row in &table.rows {
+    for (index, row) in table.rows.iter().enumerate() {
         let start = row_text(table, row);
+        let mut end = String::new();
+        if let Some(machine) = table.machine_types.get(index) {
+            end.push(',');
+            csv::write_fields(&mut end, &machine.sizes().map(Option::unwrap_or_default));
+        }
+        end.push('\n');
         for (column, middle) in table.columns.iter().zip(&columns) {
             out.write_all(start.as_bytes())?;
             out.write_all(middle.as_bytes())?;
             out.write_all(cells[table.cell_index(row, column)].as_bytes())?;
+            out.write_all(end.as_bytes())?;
         }
     }
     Ok(())
@@ -152,14 +161,14 @@ fn format_capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
     parts.join(";")
 }
 
-/// Formats the last fields of a record, including the newline.
+/// Formats the fields of a record that describe its cell.
 fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
     let fit = |cell: &CellValue<'_>| {
         let result = convert_compatibility(cell);
         let flavor = format_index(result.flavor);
         let tied = format_indices(&result.ambiguous_flavors);
         let documented = format_indices(&result.documented_flavors);
-        format!("{},{flavor},{tied},{documented}\n", result.compatible)
+        format!("{},{flavor},{tied},{documented}", result.compatible)
     };
     match (kind, cell) {
         (
@@ -172,12 +181,12 @@ fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
         ) => format_fields(&[version, classification.as_str()]) + &fit(result),
         (TableKind::Versions, _) => fit(cell),
         (TableKind::Images, _) => format!(",,{}", fit(cell)),
-        (TableKind::Flavors, CellValue::Unfit) => "false,false\n".to_owned(),
-        (TableKind::Flavors, CellValue::Fits) => "true,\n".to_owned(),
-        (TableKind::Flavors, CellValue::Tied) => "true,ambiguous\n".to_owned(),
-        (TableKind::Flavors, _) => format!("true,{}\n", *cell == CellValue::Taken),
-        (_, CellValue::Listed(availability)) => format!("{}\n", availability.code()),
-        _ => format!("{}\n", *cell == CellValue::Available),
+        (TableKind::Flavors, CellValue::Unfit) => "false,false".to_owned(),
+        (TableKind::Flavors, CellValue::Fits) => "true,".to_owned(),
+        (TableKind::Flavors, CellValue::Tied) => "true,ambiguous".to_owned(),
+        (TableKind::Flavors, _) => format!("true,{}", *cell == CellValue::Taken),
+        (_, CellValue::Listed(availability)) => availability.code().to_owned(),
+        _ => format_bool(*cell == CellValue::Available).to_owned(),
     }
 }
 

@@ -7,8 +7,8 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, FlavorText, ProfileTable, RegionRowDetails, RegionalArtifact,
-    TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellValue, FlavorText, MachineTypeDetails, ProfileTable,
+    RegionRowDetails, RegionalArtifact, TableColumn, TableKind, TableRow,
 };
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -78,6 +78,9 @@ enum Content<'a> {
         columns: Vec<ZoneColumn<'a>>,
         /// The rows.
         rows: Vec<AvailabilityRow<'a>>,
+        /// The size and the unavailable zones of each machine type.
+        #[serde(rename = "machineTypes")]
+        machine_types: &'a [MachineTypeDetails<'a>],
     },
     /// Availability of volume types by zones.
     VolumeTypeAvailability {
@@ -309,6 +312,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
         TableKind::MachineTypes => Content::MachineTypeAvailability {
             columns: zones(),
             rows: availability_rows(table),
+            machine_types: &table.machine_types,
         },
         TableKind::VolumeTypes => Content::VolumeTypeAvailability {
             columns: zones(),

@@ -1,6 +1,7 @@
 //! The Markdown format of `table`: one table per profile, with no width limit.
 
 use crate::ops::table::{ProfileTable, TableColumn, TableKind};
+use crate::output::views::machine_types::write_machine_types;
 use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::TableNotation;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
@@ -58,6 +59,7 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
                 .chain(list_footnotes(profile_table)),
         );
     });
+    write_machine_types(&profile_table.machine_types, false, out);
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`

@@ -15,6 +15,7 @@ use crate::gardener::matching::{
     MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
 };
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
+use crate::ops::table::MachineTypeDetails;
 use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
 
@@ -62,6 +63,9 @@ struct JsonProfile<'a> {
     format: &'a str,
     /// `spec.machineCapabilities`, in order of preference; empty in the legacy format.
     machine_capabilities: Vec<Definition<'a>>,
+    /// With `--region`: the size of the machine types, and the zones there that lack them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    machine_types: Vec<MachineTypeDetails<'a>>,
     /// The results. Each applies to every combination of its machine types and versions.
     answers: Vec<JsonAnswer<'a>>,
     /// The defaults for worker pools that omit the image or version.
@@ -345,6 +349,7 @@ fn convert_profile<'v>(
             "capabilities"
         },
         machine_capabilities: vocabulary.definitions().iter().map(definition).collect(),
+        machine_types: regions::describe_machine_types(view),
         answers,
         defaults,
         bastion: view

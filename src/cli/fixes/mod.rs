@@ -1,16 +1,22 @@
 //! Applies and prints lint fixes for `--fix` and `--diff`.
 
+mod rendered;
+
 use std::collections::{BTreeSet, HashSet};
 use std::io;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::check::fix::{FixJob, FixResult, fix_applied};
+use crate::check::fix::{FixJob, FixResult, fix_applied, is_drift};
 use crate::check::lint::{FixCounts, LintOutcome};
-use crate::cli::edits::{FileEdits, PendingEdits, SourceEditError, print_diff, write_source};
+use crate::cli::edits::{print_diff, write_source};
+use crate::edit::{FileTexts, find_dropped_comments};
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
 use crate::sources::runner::LoadedInputs;
+
+use rendered::{FixedManifest, TransferredFixes, transfer_fixes};
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
 pub(super) fn fixable_files(
@@ -46,7 +52,17 @@ pub(super) fn run(
             with_unsafe: true,
             ..job
         };
-        fix_applied(&result.sources, result.outcome.clone(), job).count()
+        let more = fix_applied(&result.sources, result.outcome.clone(), job).fixed;
+        // A safe fix remains only if its source cannot be edited.
+        let fixes = more
+            .values()
+            .flatten()
+            .filter_map(|finding| finding.fix.as_ref());
+        if fixes.clone().all(|fix| fix.safe) {
+            0
+        } else {
+            fixes.count()
+        }
     };
     record_counts(&mut result, unsafe_count);
     result
@@ -67,43 +83,83 @@ fn move_to_source_files(
     job: FixJob<'_>,
     io: &mut Io<'_>,
 ) {
-    let mut rendered: BTreeSet<FileId> = result.fixed.keys().copied().collect();
-    rendered.retain(|file| loaded.sources.get(*file).rendered_from().is_some());
-    if rendered.is_empty() {
+    let before = &loaded.sources;
+    let (mut manifests, mut plain) = (Vec::new(), FileTexts::new());
+    for (&file, findings) in &result.fixed {
+        let intended = result.sources.get(file).text();
+        if before.get(file).rendered_from().is_some() {
+            manifests.push(FixedManifest {
+                file,
+                intended,
+                has_versions: findings.iter().any(is_drift),
+            });
+        } else {
+            plain.insert(file, intended.to_owned());
+        }
+    }
+    if manifests.is_empty() {
         return;
     }
-    let mut edits = PendingEdits::new(&loaded.sources);
-    for file in result.fixed.keys() {
-        edits.record(*file, result.sources.get(*file).text(), Vec::new());
-    }
-    match FileEdits::resolve(&[(loaded, edits)], false, io) {
-        Ok(resolved) => {
-            let findings = rendered.iter().filter_map(|file| result.fixed.remove(file));
-            let mut findings: Vec<_> = findings.flatten().collect();
-            for (file, text) in resolved.texts {
-                result.sources.replace(file, text);
-                result.fixed.entry(file).or_default().append(&mut findings);
-            }
-            resolved
-                .warnings
-                .iter()
-                .for_each(|warning| io.complain(warning));
+    let rendered: BTreeSet<FileId> = manifests.iter().map(|manifest| manifest.file).collect();
+    match transfer_fixes(loaded, &manifests, plain, io) {
+        Ok(transferred) => {
+            print_transfer_warnings(&transferred, result, before, io);
+            record_source_edits(transferred, result, job);
         }
         Err(error) => {
             io.complain(&format!(
-                "warning: rendered manifests were not fixed: {error}"
+                "warning: rendered manifests were not fixed: cannot verify the edit: {error}"
             ));
-            if let SourceEditError::SideEffect {
-                is_selected: false, ..
-            } = error
-            {
-                io.print_detail(
-                    "help: if the shared source is a manifest, such as a Kustomize base, run \
-                     `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand",
-                );
-            }
-            result.take_back(&rendered, &loaded.sources, job);
+            result.take_back(&rendered, before, job);
         }
+    }
+}
+
+fn print_transfer_warnings(
+    transferred: &TransferredFixes,
+    result: &FixResult,
+    before: &Sources,
+    io: &mut Io<'_>,
+) {
+    for failure in &transferred.failures {
+        io.complain(&format!("warning: {failure}"));
+    }
+    let mut effects = transferred
+        .failures
+        .iter()
+        .filter_map(|failure| failure.side_effect.as_ref());
+    if effects.any(|effect| effect.landscape.is_some()) {
+        io.print_detail(
+            "help: if the shared source is a manifest, such as a Kustomize base, run \
+             `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand",
+        );
+    }
+    let source_files = transferred.texts.iter();
+    for (file, text) in source_files.filter(|(file, _)| !result.fixed.contains_key(*file)) {
+        for comment in find_dropped_comments(before.get(*file).text(), text) {
+            io.complain(&format!("the edit deletes the comment `{comment}`"));
+        }
+    }
+}
+
+/// Attributes the fixes of rendered manifests to the edited files, except those that were not made.
+fn record_source_edits(transferred: TransferredFixes, result: &mut FixResult, job: FixJob<'_>) {
+    let mut findings = Vec::new();
+    for (file, text) in transferred.rendered {
+        findings.extend(result.fixed.remove(&file).unwrap_or_default());
+        if !transferred.failures.is_empty() && !text.is_empty() {
+            result.sources.replace(file, text);
+        }
+    }
+    if !transferred.failures.is_empty() {
+        result.lint_again(job);
+        let key = |finding: &Finding| (finding.place.file, finding.rule, finding.field.clone());
+        let remaining: HashSet<_> = result.outcome.findings.iter().map(key).collect();
+        findings.retain(|finding| !remaining.contains(&key(finding)));
+    }
+    for (file, text) in transferred.texts {
+        result.sources.replace(file, text);
+        result.fixed.entry(file).or_default().append(&mut findings);
     }
 }
 

@@ -1,0 +1,203 @@
+//! Finds the source of a single rendered string by its value, whatever its key is there.
+
+use std::collections::BTreeMap;
+
+use super::changes::{Change, Operation, find_changes};
+use super::origins::{SourceDocument, collect_labels, label_score};
+use super::{FileTexts, Transfer};
+use crate::analysis::embedded::string_field;
+use crate::base::finding::Edit;
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Sources, Span};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep};
+use crate::edit::fragment::{Fragment, FragmentEntry};
+use crate::edit::patch::apply_edits;
+use crate::edit::scalar::quote_like;
+
+/// An edit of one source file.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SourceEdit {
+    pub file: FileId,
+    edit: Edit,
+}
+
+/// A string in a source file that a rendered one may come from.
+#[derive(Debug)]
+pub(crate) struct ValueOrigin {
+    pub line: usize,
+    pub replacement: SourceEdit,
+    /// Edits of other files that may take precedence, in case other objects need the old value.
+    pub overrides: Vec<SourceEdit>,
+}
+
+/// A rendered string that should have another value.
+struct ReplacedValue<'t> {
+    old: &'t str,
+    new: &'t str,
+    /// Its JSON pointer in the rendered object.
+    pointer: String,
+}
+
+impl<'t> ReplacedValue<'t> {
+    fn from_change(change: &Change<'t>) -> Option<Self> {
+        let Operation::Set { map, key } = change.operation else {
+            return None;
+        };
+        let (current, intended) = (change.current, change.intended.tree);
+        let entry = current.get(change.ancestors.last()?.1, key)?;
+        let steps = current.way_to(current.span(entry.key).start).into_iter();
+        let segments = steps.map(|step| match step {
+            TreeStep::Key(key) => ["/", current.key(key)].concat(),
+            TreeStep::Item(index, _) => format!("/{index}"),
+        });
+        Some(Self {
+            old: read_string(current, entry.value)?,
+            new: read_string(intended, intended.get(map, key)?.value)?,
+            pointer: segments.collect(),
+        })
+    }
+}
+
+fn read_string<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
+    match tree.value(node) {
+        NodeValue::String(text) => Some(text),
+        _ => None,
+    }
+}
+
+/// Returns the fields in which two manifests have different strings.
+pub(crate) fn replaced_paths(current: &str, intended: &str) -> Vec<String> {
+    let (old, new) = (yaml::read(current), yaml::read(intended));
+    let changes = find_changes(&old, (intended, &new)).into_iter();
+    let replacements = changes.filter(|change| ReplacedValue::from_change(change).is_some());
+    replacements.map(|change| change.path).collect()
+}
+
+/// Returns `texts` with all `edits`, unless they conflict.
+pub(crate) fn apply_source_edits(
+    sources: &Sources,
+    texts: &FileTexts,
+    edits: &[SourceEdit],
+) -> Option<FileTexts> {
+    let mut by_file = BTreeMap::<FileId, Vec<Edit>>::new();
+    for SourceEdit { file, edit } in edits {
+        let known = by_file.entry(*file).or_default();
+        if !known.contains(edit) {
+            known.push(edit.clone());
+        }
+    }
+    let mut edited = texts.clone();
+    for (file, edits) in by_file {
+        let text = texts.get(&file).map(String::as_str);
+        let text = apply_edits(text.unwrap_or(sources.get(file).text()), edits)?;
+        edited.insert(file, text);
+    }
+    Some(edited)
+}
+
+impl Transfer<'_> {
+    /// Lists the possible origins of the string at `path` in `rendered`, most likely first.
+    pub(crate) fn find_value_origins(
+        self,
+        texts: &FileTexts,
+        rendered: &str,
+        path: &str,
+    ) -> Vec<ValueOrigin> {
+        let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
+        let changes = find_changes(&current, (self.intended, &intended));
+        let change = changes.iter().find(|change| change.path == path);
+        let Some((change, value)) = change.zip(change.and_then(ReplacedValue::from_change)) else {
+            return Vec::new();
+        };
+        let masked = self.mask(texts);
+        let documents = self.parse(texts, &masked);
+        let labels = collect_labels(change.current, &change.ancestors);
+        let mut origins = Vec::new();
+        for document in &documents {
+            let tree = document.tree();
+            let is_equal = |node: &NodeId| {
+                tree.target(*node) == *node && read_string(tree, *node) == Some(value.old)
+            };
+            for node in tree.ids().filter(is_equal) {
+                let replacement =
+                    locate(document, document.layout().replace_string(node, value.new));
+                let others = documents.iter().filter(|other| other.file != document.file);
+                let overrides = others.filter_map(|other| {
+                    let edit = append_operation(other, &value)
+                        .or_else(|| override_entry(other, tree, node, value.new))?;
+                    Some(locate(other, edit))
+                });
+                let before = self.text(texts, document.file);
+                let before = before.get(..replacement.edit.span.range().start);
+                let origin = ValueOrigin {
+                    line: before.unwrap_or_default().split('\n').count(),
+                    replacement,
+                    overrides: overrides.collect(),
+                };
+                origins.push((label_score(tree, node, &labels), origin));
+            }
+        }
+        origins.stable_sort_by(|left, right| right.0.total_cmp(&left.0));
+        origins.into_iter().map(|(_, origin)| origin).collect()
+    }
+}
+
+/// Converts an edit of a document, which may be inside a block scalar, to one of its file.
+fn locate(document: &SourceDocument<'_>, edit: Edit) -> SourceEdit {
+    let span = Span {
+        start: edit.span.start + document.offset,
+        end: edit.span.end + document.offset,
+    };
+    SourceEdit {
+        file: document.file,
+        edit: Edit { span, ..edit },
+    }
+}
+
+/// Adds the keys that lead to `node` to a document of the same kind: Helm values, which have none,
+/// or a strategic merge patch. Neither can override a part of a list.
+fn override_entry(
+    document: &SourceDocument<'_>,
+    shared: &Tree<'_>,
+    node: NodeId,
+    value: &str,
+) -> Option<Edit> {
+    let (layout, tree) = (document.layout(), document.tree());
+    let mut map = tree.root()?;
+    if string_field(tree, map, "kind") != string_field(shared, shared.root()?, "kind") {
+        return None;
+    }
+    let steps = shared.way_to(shared.span(node).start).into_iter();
+    let keys = steps.map(|step| match step {
+        TreeStep::Key(key) => Some(shared.key(key)),
+        TreeStep::Item(..) => None,
+    });
+    let keys: Vec<&str> = keys.collect::<Option<_>>()?;
+    let mut missing = keys.as_slice();
+    while let Some((_, child)) = layout.own_entry(map, missing.first()?) {
+        (map, missing) = (child, &missing[1..]);
+    }
+    let nest =
+        |value, key: &&str| Fragment::Map(vec![FragmentEntry::Named((*key).to_owned(), value)]);
+    let leaf = Fragment::Flow(value.into());
+    let nested = missing[1..].iter().rev().fold(leaf, nest);
+    layout.append_entries(map, &[FragmentEntry::Named(missing[0].to_owned(), nested)])
+}
+
+/// Adds an operation to a JSON patch.
+fn append_operation(document: &SourceDocument<'_>, value: &ReplacedValue<'_>) -> Option<Edit> {
+    let (layout, tree) = (document.layout(), document.tree());
+    let root = tree.root().filter(|root| !layout.is_flow(*root))?;
+    let last = *tree.items(root).last()?;
+    tree.get(last, "op")?;
+    let start = layout.start(last);
+    let dash = layout.slice(layout.line_start(start), start);
+    let (pointer, text) = (&value.pointer, quote_like("", false, value.new));
+    let operation = if layout.is_flow(last) {
+        format!("\n{dash}{{op: replace, path: {pointer}, value: {text}}}")
+    } else {
+        let indent = " ".repeat(dash.len());
+        format!("\n{dash}op: replace\n{indent}path: {pointer}\n{indent}value: {text}")
+    };
+    Some(layout.insert(layout.line_end(layout.end(last)), &operation))
+}

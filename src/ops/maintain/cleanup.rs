@@ -1,0 +1,190 @@
+//! Lists the settings that maintenance removes or rewrites together with an update.
+
+use std::fmt;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+use serde_json::Value as Json;
+
+use super::{ShootForecast, UPDATE_REJECTED, VersionComponent, VersionForecast, WindowForecast};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::join_with_and;
+use crate::base::config::Deployment;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::normalised;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::model::shoot::Shoot;
+use crate::gardener::shoot::validation::plan_cleanup;
+
+const ADDONS: [(&str, &str); 2] = [
+    ("nginxIngress", "nginx-ingress"),
+    ("kubernetesDashboard", "kubernetes-dashboard"),
+];
+
+/// A setting that an update removes or rewrites.
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+pub(crate) struct SettingChange {
+    /// The field.
+    field: String,
+    /// The name of the list item, such as an admission plugin.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
+    /// The new value. Omitted if the field is removed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<Json>,
+    /// The addons that are uninstalled as a result.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    uninstalls: Vec<&'static str>,
+}
+
+impl SettingChange {
+    fn new(shoot: Cursor<'_>, path: &FieldPath, value: Option<Json>) -> Self {
+        let old = path
+            .steps()
+            .iter()
+            .try_fold(shoot, |parent, step| match step {
+                PathStep::Name(name) => Some(parent.field(name)),
+                PathStep::Index(index) => parent.list(|item| item).get(*index).copied(),
+            });
+        let name = old
+            .filter(|_| path.is_element())
+            .and_then(|item| *item.field("name").optional_string());
+        let addons = shoot.field("spec").field("addons");
+        let is_uninstalled = |(key, _): &(&str, &str)| {
+            *path == FieldPath::from("spec.addons")
+                && *addons.field(key).field("enabled").boolean() == Some(true)
+        };
+        Self {
+            field: path.to_string(),
+            name: name.map(str::to_owned),
+            value,
+            uninstalls: ADDONS
+                .into_iter()
+                .filter(is_uninstalled)
+                .map(|(_, name)| name)
+                .collect(),
+        }
+    }
+}
+
+/// For example, `remove spec.addons (uninstalls nginx-ingress)`.
+impl fmt::Display for SettingChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.value {
+            Some(Json::String(value)) => write!(f, "set {} to {value}", self.field)?,
+            Some(value) => write!(f, "set {} to {value}", self.field)?,
+            None => write!(f, "remove {}", self.field)?,
+        }
+        if let Some(name) = &self.name {
+            write!(f, " ({name})")?;
+        }
+        if !self.uninstalls.is_empty() {
+            write!(f, " (uninstalls {})", join_with_and(&self.uninstalls))?;
+        }
+        Ok(())
+    }
+}
+
+/// The settings that one window changes.
+pub(crate) struct WindowCleanup {
+    /// The index of the window.
+    pub window: usize,
+    /// Whether the API server rejects the window, so that nothing changes until that is resolved.
+    pub is_blocked: bool,
+    pub changes: Vec<SettingChange>,
+}
+
+impl fmt::Display for WindowCleanup {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let changes: Vec<_> = self.changes.iter().map(ToString::to_string).collect();
+        let verb = if self.is_blocked { "would" } else { "will" };
+        write!(f, "the update {verb} also {}", join_with_and(&changes))
+    }
+}
+
+/// Lists each setting with the first window that changes it.
+pub(crate) fn list_cleanups(
+    forecast: &ShootForecast<'_>,
+    item: &DecodedObject<'_>,
+) -> Vec<WindowCleanup> {
+    let mut cleanups: Vec<WindowCleanup> = Vec::new();
+    for (index, window) in forecast.windows.iter().enumerate() {
+        let mut changes = plan_changes(window, item);
+        changes.retain(|change| {
+            cleanups
+                .iter()
+                .all(|earlier| !earlier.changes.contains(change))
+        });
+        if !changes.is_empty() {
+            cleanups.push(WindowCleanup {
+                window: index,
+                is_blocked: window
+                    .versions
+                    .iter()
+                    .any(|version| version.fault == Some(UPDATE_REJECTED)),
+                changes,
+            });
+        }
+    }
+    cleanups
+}
+
+/// The version that the controller asks for, even if the request is rejected.
+fn planned_target<'v>(version: &VersionForecast<'v>) -> Option<&'v str> {
+    Some(version.becomes.as_ref().ok()?.moves()?.to)
+}
+
+fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<SettingChange> {
+    if window
+        .versions
+        .iter()
+        .all(|version| planned_target(version).is_none())
+    {
+        return Vec::new();
+    }
+    let (manifest, mut drops_profile_name) = (item.cursor(), false);
+    let mut updated = Shoot::read(manifest);
+    let versions = window.versions.iter();
+    for version in versions.filter(|version| version.what == VersionComponent::Kubernetes) {
+        let target = planned_target(version).unwrap_or(version.before.version);
+        let Some(pool) = version.pool else {
+            updated.kubernetes_version.value = target;
+            drops_profile_name =
+                allows_profile_name(version.before.version) && !allows_profile_name(target);
+            continue;
+        };
+        let workers = updated
+            .workers
+            .value
+            .iter_mut()
+            .filter(|worker| *worker.name == pool);
+        for kubernetes in workers.filter_map(|worker| worker.kubernetes.as_mut()) {
+            kubernetes.version.value = Some(target);
+        }
+    }
+    let deployment = Deployment {
+        release: item.release(),
+        ..Deployment::default()
+    };
+    let mut edits = plan_cleanup(manifest, &updated, &deployment);
+    // The API server drops this field, and then rejects a manifest that still has it.
+    if drops_profile_name && updated.cloud_profile_name.is_some() {
+        edits.push(("spec.cloudProfileName".into(), None));
+    }
+    let describe = |(path, value)| SettingChange::new(manifest, &path, value);
+    edits.into_iter().map(describe).collect()
+}
+
+fn allows_profile_name(version: &str) -> bool {
+    normalised::number(version).is_none_or(|version| (version.major, version.minor) < (1, 34))
+}
+
+/// Adds the changed settings to the reason of their window's first update.
+pub(super) fn explain_cleanups(forecast: &mut ShootForecast<'_>, item: &DecodedObject<'_>) {
+    for cleanup in list_cleanups(forecast, item) {
+        let mut versions = forecast.windows[cleanup.window].versions.iter_mut();
+        if let Some(version) = versions.find(|version| planned_target(version).is_some()) {
+            version.reason += &format!("; {cleanup}");
+        }
+    }
+}

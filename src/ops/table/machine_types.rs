@@ -1,0 +1,71 @@
+//! Describes the size of machine types, and the zones that lack them.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::model::cloudprofile::{MachineType, Region, Zone};
+use crate::base::model::quantity::Quantity;
+use crate::ops::table::filter::is_usable;
+
+/// A machine type, with its size and the zones that lack it.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MachineTypeDetails<'t> {
+    /// Its name.
+    pub name: &'t str,
+    /// The number of CPUs, as a Kubernetes quantity. Null if it is missing or invalid.
+    pub cpu: Option<String>,
+    /// The memory, in the same form.
+    pub memory: Option<String>,
+    /// The number of GPUs, in the same form.
+    pub gpu: Option<String>,
+    /// Whether Shoots may use it.
+    pub usable: bool,
+    /// The selected regions in which any zone lacks it.
+    pub unavailable_zones: Vec<UnavailableZones<'t>>,
+}
+
+/// The zones of a region that lack a machine type.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct UnavailableZones<'t> {
+    /// The region.
+    pub region: &'t str,
+    /// The zones.
+    pub zones: Vec<&'t str>,
+    /// Whether these are all zones of the region.
+    pub whole_region: bool,
+}
+
+impl<'t> MachineTypeDetails<'t> {
+    pub(crate) fn new(machine: &MachineType<'t>, regions: &[&Region<'t>]) -> Self {
+        let name = *machine.name;
+        let lacks_type = |zone: &&Zone<'t>| {
+            let mut unavailable = zone.unavailable_machine_types.iter();
+            unavailable.any(|other| other.value == name)
+        };
+        let unavailable = regions.iter().filter_map(|region| {
+            let zones = region.zones.iter().filter(lacks_type);
+            let zones: Vec<&str> = zones.map(|zone| *zone.name).collect();
+            (!zones.is_empty()).then(|| UnavailableZones {
+                region: *region.name,
+                whole_region: zones.len() == region.zones.len(),
+                zones,
+            })
+        });
+        let format = |quantity: &Option<Quantity>| quantity.as_ref().map(Quantity::to_string);
+        Self {
+            name,
+            cpu: format(&machine.cpu.value),
+            memory: format(&machine.memory.value),
+            gpu: format(&machine.gpu.value),
+            usable: is_usable(machine.usable.value),
+            unavailable_zones: unavailable.collect(),
+        }
+    }
+
+    /// The CPUs, the memory and the GPUs.
+    pub(crate) fn sizes(&self) -> [Option<&str>; 3] {
+        [&self.cpu, &self.memory, &self.gpu].map(Option::as_deref)
+    }
+}

@@ -1,0 +1,48 @@
+//! The list of machine types that `match --region` and `table --availability` print.
+
+use crate::analysis::messages::join_truncated;
+use crate::base::sanitize::escape_name;
+use crate::ops::table::MachineTypeDetails;
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+
+/// Longer lists of zones are abbreviated.
+const MAX_ZONES: usize = 6;
+
+/// Writes one row per machine type. `expand` lists all of its unavailable zones.
+pub(super) fn write_machine_types(
+    machines: &[MachineTypeDetails<'_>],
+    expand: bool,
+    out: &mut Document,
+) {
+    if machines.is_empty() {
+        return;
+    }
+    let headings = ["Machine type", "CPU", "Memory", "GPU", "Unavailable zones"];
+    let mut table = DocumentTable::new(headings, ColumnWidths::Within);
+    let limit = if expand { usize::MAX } else { MAX_ZONES };
+    for machine in machines {
+        let mut zones = Vec::new();
+        for unavailable in &machine.unavailable_zones {
+            if unavailable.whole_region {
+                zones.push(format!("all of {}", escape_name(unavailable.region)));
+            } else {
+                zones.extend(
+                    unavailable
+                        .zones
+                        .iter()
+                        .map(|zone| escape_name(zone).into_owned()),
+                );
+            }
+        }
+        let zones = match zones.as_slice() {
+            [] => "none".to_owned(),
+            zones => join_truncated(zones, MAX_ZONES - 1, limit),
+        };
+        let note = if machine.usable { "" } else { " (not usable)" };
+        let name = format!("{}{note}", escape_name(machine.name));
+        let [cpu, memory, gpu] = machine.sizes().map(|size| size.unwrap_or("unknown"));
+        table.row([name.as_str(), cpu, memory, gpu, &zones]);
+    }
+    out.blank();
+    out.push(DocumentBlock::Table(table));
+}

@@ -1,0 +1,92 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: demo, uid: demo}
+spec:
+  type: demo
+  kubernetes:
+    versions:
+    - {version: 1.35.4}
+    - {version: 1.34.6, expirationDate: "2027-01-31T23:59:59Z"}
+    - {version: 1.34.2}
+    - {version: 1.33.5}
+    - {version: 1.33.2}
+  machineImages:
+  - name: linux
+    versions:
+    - {version: 2.2.0, architectures: [amd64]}
+    - {version: 2.1.0, architectures: [amd64]}
+    - {version: 2.0.0, architectures: [amd64]}
+  machineTypes:
+  - {name: large, cpu: "4", gpu: "0", memory: 16Gi, architecture: amd64}
+  - {name: gpu, cpu: "8", gpu: "1", memory: 64Gi, architecture: amd64}
+  regions:
+  - name: eu
+    zones:
+    - {name: eu-a}
+    - {name: eu-b, unavailableMachineTypes: [gpu]}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: api, namespace: garden-shop, uid: api}
+spec:
+  cloudProfile: {kind: CloudProfile, name: demo}
+  credentialsBindingName: cloud
+  region: eu
+  purpose: evaluation
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes:
+    version: 1.33.5
+  maintenance:
+    autoUpdate: {kubernetesVersion: false, machineImageVersion: false}
+  provider:
+    type: demo
+    workers:
+    - name: main
+      minimum: 2
+      maximum: 4
+      zones: [eu-a]
+      machine: {type: large, image: {name: linux, version: 2.1.0}, architecture: amd64}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: db, namespace: garden-shop, uid: db}
+spec:
+  cloudProfile: {kind: CloudProfile, name: demo}
+  credentialsBindingName: cloud
+  region: eu
+  purpose: evaluation
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes:
+    version: 1.33.2
+  maintenance:
+    autoUpdate: {kubernetesVersion: false, machineImageVersion: false}
+  provider:
+    type: demo
+    workers:
+    - name: main
+      minimum: 2
+      maximum: 4
+      zones: [eu-a]
+      machine: {type: large, image: {name: linux, version: 2.0.0}, architecture: amd64}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: web, namespace: garden-shop, uid: web}
+spec:
+  cloudProfile: {kind: CloudProfile, name: demo}
+  credentialsBindingName: cloud
+  region: eu
+  purpose: evaluation
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes:
+    version: 1.33.5
+  maintenance:
+    autoUpdate: {kubernetesVersion: false, machineImageVersion: false}
+  provider:
+    type: demo
+    workers:
+    - name: main
+      minimum: 2
+      maximum: 4
+      zones: [eu-a]
+      machine: {type: large, image: {name: linux, version: 2.2.0}, architecture: amd64}
