@@ -13,11 +13,9 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeValue;
-use crate::gardener::apply::merge::{
-    LAST_APPLIED, entries_by_key, is_opaque, keyed_entries, merge_key,
-};
+use crate::gardener::apply::merge::{entries_by_key, is_opaque, keyed_entries, merge_key};
 use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::apply::ownership::FieldOwners;
+use crate::gardener::apply::ownership::{FieldOwners, LAST_APPLIED};
 
 /// The lists of a Shoot to which admission adds entries.
 const EXTENDED_LISTS: [&str; 3] = ["extensions", "resources", "tolerations"];

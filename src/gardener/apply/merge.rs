@@ -12,10 +12,7 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::apply::ownership::FieldOwners;
-
-/// The annotation in which client-side apply records the manifest.
-pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+use crate::gardener::apply::ownership::{FieldOwners, LAST_APPLIED};
 
 /// The field that identifies an entry of the list named `list`. Other lists are replaced whole, and
 /// so are the zones of a worker pool, which are strings.

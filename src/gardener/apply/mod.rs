@@ -13,9 +13,9 @@ mod versions;
 pub(crate) use catch_up::{ObjectForms, PendingEdits, find_pending_edits};
 pub(crate) use conflicts::{FieldConflict, find_applier, find_conflicts};
 pub(crate) use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
-pub(crate) use merge::{LAST_APPLIED, RepeatedKey, merge_key, repeated_keys, retained_fields};
+pub(crate) use merge::{RepeatedKey, merge_key, repeated_keys, retained_fields};
 pub(crate) use overlay::FieldOverlay;
-pub(crate) use ownership::was_image_deployed;
+pub(crate) use ownership::{LAST_APPLIED, was_image_deployed};
 pub(crate) use populated::{
     POPULATED_FIELDS, PopulatedField, Populator, StoredDependency, assume_stored_values, field_at,
     is_exported,

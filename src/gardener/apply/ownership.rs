@@ -2,9 +2,10 @@
 
 use serde_json::Value as Json;
 
-use super::merge::LAST_APPLIED;
 use crate::base::model::cursor::Cursor;
 
+/// The annotation in which client-side apply records the manifest.
+pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// Every complete manifest sets one of these, and a controller that adds entries sets none.
 pub(super) const IDENTIFYING_FIELDS: [&str; 3] = ["f:type", "f:parent", "f:region"];
 /// The deployers that patch an object instead of using server-side apply.

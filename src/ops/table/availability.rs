@@ -37,7 +37,7 @@ pub(super) fn build_machine_type_table<'t>(
     let regions: Vec<_> = matcher.profile().regions.iter().collect();
     let details = machines
         .iter()
-        .map(|machine| MachineTypeDetails::new(machine.machine_type, &regions));
+        .map(|machine| MachineTypeDetails::new(machine, &regions));
     table.machine_types = details.collect();
     Ok(table)
 }

@@ -3,8 +3,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::cloudprofile::{MachineType, Region, Zone};
+use crate::base::model::cloudprofile::{Region, Zone};
 use crate::base::model::quantity::Quantity;
+use crate::gardener::matching::IndexedMachineType;
 use crate::ops::table::filter::is_usable;
 
 /// A machine type, with its size and the zones that lack it.
@@ -13,6 +14,9 @@ use crate::ops::table::filter::is_usable;
 pub(crate) struct MachineTypeDetails<'t> {
     /// Its name.
     pub name: &'t str,
+    /// The one-based occurrence of the name, which distinguishes duplicates.
+    #[serde(skip)]
+    pub nth: usize,
     /// The number of CPUs, as a Kubernetes quantity. Null if it is missing or invalid.
     pub cpu: Option<String>,
     /// The memory, in the same form.
@@ -38,7 +42,8 @@ pub(crate) struct UnavailableZones<'t> {
 }
 
 impl<'t> MachineTypeDetails<'t> {
-    pub(crate) fn new(machine: &MachineType<'t>, regions: &[&Region<'t>]) -> Self {
+    pub(crate) fn new(indexed: &IndexedMachineType<'_, 't>, regions: &[&Region<'t>]) -> Self {
+        let machine = indexed.machine_type;
         let name = *machine.name;
         let lacks_type = |zone: &&Zone<'t>| {
             let mut unavailable = zone.unavailable_machine_types.iter();
@@ -56,6 +61,7 @@ impl<'t> MachineTypeDetails<'t> {
         let format = |quantity: &Option<Quantity>| quantity.as_ref().map(Quantity::to_string);
         Self {
             name,
+            nth: indexed.nth,
             cpu: format(&machine.cpu.value),
             memory: format(&machine.memory.value),
             gpu: format(&machine.gpu.value),

@@ -1,12 +1,15 @@
 //! The list of machine types that `match --region` and `table --availability` print.
 
-use crate::analysis::messages::join_truncated;
+use crate::analysis::messages::{join_truncated, numbered_name};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::MachineTypeDetails;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::output::wrap::{LongWordPolicy, wrap_text};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Longer lists of zones are abbreviated.
 const MAX_ZONES: usize = 6;
+/// Longer names are split, so that they fit a narrow terminal.
+const NAME_WIDTH: usize = 44;
 
 /// Writes one row per machine type. `expand` lists all of its unavailable zones.
 pub(super) fn write_machine_types(
@@ -39,9 +42,14 @@ pub(super) fn write_machine_types(
             zones => join_truncated(zones, MAX_ZONES - 1, limit),
         };
         let note = if machine.usable { "" } else { " (not usable)" };
-        let name = format!("{}{note}", escape_name(machine.name));
+        let name = format!(
+            "{}{note}",
+            escape_name(&numbered_name(machine.name, machine.nth))
+        );
+        let name = wrap_text(&name, NAME_WIDTH, NAME_WIDTH, LongWordPolicy::Split);
         let [cpu, memory, gpu] = machine.sizes().map(|size| size.unwrap_or("unknown"));
-        table.row([name.as_str(), cpu, memory, gpu, &zones]);
+        let details = [cpu, memory, gpu, &zones].map(TableCell::from);
+        table.row(std::iter::once(TableCell::lines(name, TextStyle::PLAIN)).chain(details));
     }
     out.blank();
     out.push(DocumentBlock::Table(table));

@@ -37,9 +37,8 @@ pub(super) fn describe_machine_types<'t>(
     let regions: Vec<_> = regions
         .filter(|region| view.regions.contains(&*region.name))
         .collect();
-    let describe = |index: usize| {
-        MachineTypeDetails::new(view.matcher.machines()[index].machine_type, &regions)
-    };
+    let describe =
+        |index: usize| MachineTypeDetails::new(&view.matcher.machines()[index], &regions);
     machines.into_iter().map(describe).collect()
 }
 
