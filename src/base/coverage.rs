@@ -25,6 +25,8 @@ pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
 pub(crate) const NOT_APPLIED: &str = "check/not-applied";
 /// The code of a finding about objects whose unit is renamed, removed, left or resumed.
 pub(crate) const UNIT_CHANGED: &str = "check/unit-changed";
+/// The code of a finding about a promotion whose previous stage is not in the input.
+pub(crate) const UNCHECKED_PROMOTION: &str = "check/unchecked-promotion";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -61,6 +63,7 @@ pub(crate) enum CoverageGap {
     /// A removed entry is used by objects that the change deletes, and that may still exist.
     PendingDeletion,
     NoDryRun,
+    UncheckedPromotion,
     UnanalyzedField,
     ChangedPolicy,
 }
@@ -94,6 +97,7 @@ impl CoverageGap {
             | Self::UndeterminedValue
             | Self::Placeholder
             | Self::NoDryRun
+            | Self::UncheckedPromotion
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion => {

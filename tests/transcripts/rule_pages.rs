@@ -15,14 +15,14 @@ pub fn run_rule_page(path: &Path) -> Result<(), String> {
     assert!(!played.bad.is_empty(), "{name}: no bad example is run");
     for printed in &played.bad {
         assert!(
-            printed.contains(&format!("[{name}]")),
+            printed.contains(&format!("[{name}]")) || printed.contains(&format!("rule: {name}\n")),
             "{name}: the bad example does not trigger the rule:\n{printed}"
         );
     }
     assert!(!played.good.is_empty(), "{name}: no good example is run");
     for printed in &played.good {
         assert!(
-            printed.starts_with("no findings in "),
+            printed.starts_with("no findings in ") || printed.starts_with("✓ Passed: "),
             "{name}: the good example has findings:\n{printed}"
         );
     }

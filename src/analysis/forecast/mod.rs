@@ -27,7 +27,7 @@ use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::provider::lookup::architectures::ArchitectureUse;
 use crate::gardener::shoot::{
-    ImageLookupCache, ProfileCatalog, Rejection, find_unavailable_entries,
+    ImageLookupCache, ProfileCatalog, Rejection, find_disallowed_values, find_unavailable_entries,
 };
 use images::{SelectedImage, SelectionKey};
 use steps::UpdateStep;
@@ -152,6 +152,10 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         if checks_state {
             forecast.blockers = simulator.check_unrelated_update();
             forecast.unavailable = find_unavailable_entries(subject.shoot, self.catalog);
+            if let Some(profile) = self.profile.terms() {
+                let values = find_disallowed_values(subject.shoot, profile);
+                forecast.unavailable.extend(values);
+            }
         }
         forecast
     }

@@ -95,6 +95,7 @@ fn describe_invalid_pool<'a>(
             _,
             Cause::UnknownKubernetesVersion(_)
             | Cause::UnknownRestriction(_)
+            | Cause::DisallowedValue(..)
             | Cause::ZonePinning
             | Cause::NoArtifact(..),
         ) => return None,

@@ -26,6 +26,10 @@ pub(super) fn find_version(
             let index = catalog.version(entry.of, &entry.name)?;
             profile.image_version(index).version().span
         }
+        // A value that `providerConfig` no longer allows has no line of its own.
+        ImpactEntryKind::Setting if !entry.of.is_empty() => {
+            profile.usable.terms()?.part?.field("constraints").at()
+        }
         _ => return None,
     })
 }
@@ -66,6 +70,10 @@ pub(super) fn find_rejected_entry<'a>(
             (version_entry(image), Edit::ChangedConditions)
         }
         Cause::NoArtifact(image, _) => (version_entry(image), Edit::ChangedProviderPart),
+        Cause::DisallowedValue(noun, value) => (
+            ImpactEntry::nested(Kind::Setting, noun, value),
+            Edit::ChangedProviderPart,
+        ),
         Cause::ZonePinning => (
             ImpactEntry::new(Kind::Setting, ZONE_PINNING),
             Edit::ChangedEntry,

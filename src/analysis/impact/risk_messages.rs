@@ -36,6 +36,10 @@ pub(super) fn describe_regression<'a>(
 fn describe_effect(located: &PoolRegression<'_>) -> String {
     match &located.regression.harm {
         Harm::Blocked(cause) => format!("every update is rejected: {}", describe_rejection(cause)),
+        Harm::Unavailable(cause @ RejectionCause::DisallowedValue(..)) => format!(
+            "{}, so existing Shoots keep it, but cannot be created again",
+            describe_rejection(cause)
+        ),
         Harm::Unavailable(cause) => format!(
             "{}, so it cannot be used for new Shoots or pools",
             describe_rejection(cause)

@@ -54,6 +54,9 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
             format_version(*image),
             describe_lookup_failure(why)
         ),
+        RejectionCause::DisallowedValue(noun, value) => {
+            format!("the profile does not allow the {noun} {value}")
+        }
         RejectionCause::ZonePinning => {
             "the profile does not allow pinning control plane zones".to_owned()
         }

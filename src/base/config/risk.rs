@@ -43,7 +43,7 @@ risk_kinds! {
         "The API server or a provider webhook rejects every later update of the Shoot.",
         "Keep the profile entry until no Shoot uses it. `cpcap retire` plans the steps.";
     Unavailable = 1, "unavailable",
-        "A machine type, volume type, region, zone, version or profile in use becomes unavailable.",
+        "A machine type, volume type, region, zone, version, floating pool or profile in use becomes unavailable.",
         "Move the worker pools first. `cpcap uses` lists them.";
     NoArtifact = 2, "noArtifact",
         "The image version that a pool runs, or will be updated to, has no provider image in its region.",
@@ -72,6 +72,9 @@ risk_kinds! {
     ArtifactChanged = 10, "artifactChanged",
         "A pool gets a different provider image, such as an AMI, for the same image version.",
         "Release the new provider image as a new version.";
+    StageSkipped = 21, "stageSkipped",
+        "A version becomes supported before it is in the previous landscape. It is a risk only with `check.promotion-order`.",
+        "Make the version supported in the earlier landscape first, or classify it as `preview` here. For a hotfix, accept the risk without `shoots`.";
     ShootRemoved = 16, "shootRemoved",
         "A Shoot is deleted. It is a risk only with `check.protect`.",
         "Keep the manifest, or get the deletion approved and accept the risk for the Shoot.";

@@ -39,7 +39,8 @@ pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
 pub use pool::{PoolAdmissionKey, StandalonePool};
 pub use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
 pub(crate) use rejection::{
-    ImageVersion, Rejection, RejectionCause, TypeName, find_unavailable_entries,
+    ImageVersion, Rejection, RejectionCause, TypeName, find_disallowed_values,
+    find_unavailable_entries,
 };
 pub use request::{ProfileAvailability, ShootRequest, StoredShoot};
 pub use webhook::{WebhookProfile, check_provider_constraints};

@@ -1,10 +1,13 @@
 //! Reduces the errors of every admission stage to one type without source locations, so that
 //! rejections can be compared between revisions and shared between Shoots.
 
+use crate::base::finding::ErrorType;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::provider::lookup::NoArtifact;
-use crate::gardener::provider::shoots::ShootWebhookErrorKind;
+use crate::gardener::provider::shoots::{
+    ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
+};
 use crate::gardener::shoot::admission::{self, AdmissionContext};
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::decision::AdmissionDecision;
@@ -14,6 +17,7 @@ use crate::gardener::shoot::error::{
 use crate::gardener::shoot::validation::{
     MAINTENANCE_OPERATION, ValidationPhase, Violation, ViolationKind,
 };
+use crate::gardener::shoot::webhook::WebhookProfile;
 
 /// An image name and version.
 pub(crate) type ImageVersion<'a> = (&'a str, &'a str);
@@ -58,6 +62,8 @@ pub(crate) enum RejectionCause<'a> {
     UnsupportedRuntime(ImageVersion<'a>, &'a str),
     UnsupportedInPlaceUpdate(ImageVersion<'a>),
     NoArtifact(ImageVersion<'a>, NoArtifact),
+    /// A kind of value, such as a floating pool, and one that `providerConfig` does not allow.
+    DisallowedValue(&'static str, &'a str),
     ZonePinning,
     ProviderType,
     NodeLimit,
@@ -108,6 +114,42 @@ pub(crate) fn find_unavailable_entries<'a>(
     let mut rejections = convert_errors(errors.into_all().iter(), shoot);
     rejections.retain(|rejection| !matches!(rejection.cause, RejectionCause::InactiveVersion(_)));
     rejections
+}
+
+/// Lists the values of a stored Shoot that the provider's webhook would reject in a new one, such as
+/// a floating pool. It compares these with `providerConfig` only when they change.
+pub(crate) fn find_disallowed_values<'a>(
+    shoot: &Shoot<'a>,
+    profile: WebhookProfile<'_, 'a>,
+) -> Vec<Rejection<'a>> {
+    let Some(check) = profile
+        .provider
+        .shoots
+        .filter(|_| !shoot.workers.is_empty())
+    else {
+        return Vec::new();
+    };
+    let request = ShootWebhookRequest {
+        shoot,
+        old: None,
+        profile: profile.profile,
+        is_merged: profile.is_merged,
+        part: profile.part,
+    };
+    let mut errors = ShootWebhookErrors::default();
+    check(&request, &mut errors);
+    let errors = errors.into_found().into_iter();
+    // Errors of other types also reject an unrelated update.
+    errors
+        .filter(|error| error.error == Some(ErrorType::NotSupported) && !error.value.is_empty())
+        .filter_map(|error| match error.what {
+            ShootWebhookErrorKind::NotAllowed { what, .. } => Some(Rejection {
+                pool: None,
+                cause: RejectionCause::DisallowedValue(what, error.value),
+            }),
+            _ => None,
+        })
+        .collect()
 }
 
 fn convert_errors<'e, 'a: 'e>(

@@ -151,6 +151,7 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
             .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
         ItemContent::NodeRisk(_)
         | ItemContent::NodeStep(_)
+        | ItemContent::SkippedStage(..)
         | ItemContent::Change(..)
         | ItemContent::Object(_) => None,
     }

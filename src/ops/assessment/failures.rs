@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::edit_keys::EntryName;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, ItemContent};
-use crate::analysis::impact::AffectedPool;
+use crate::analysis::impact::{AffectedPool, ImpactEntry, ImpactEntryKind};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
@@ -71,6 +71,7 @@ impl Failures {
                 ItemContent::NodeRisk(node) if !node.risk.kind().is_opt_in() => {
                     &mut failures.accepted
                 }
+                ItemContent::SkippedStage(..) => &mut failures.accepted,
                 _ => continue,
             };
             if let Some((kind, scope)) = find_consequence(assessment, item) {
@@ -136,6 +137,15 @@ fn find_consequence<'a>(
                     .insert((unit.kind.to_owned(), unit.name.clone()));
             }
             (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
+        }
+        ItemContent::SkippedStage(stage, _) => {
+            let list = match stage.image.as_str() {
+                "" => ImpactEntryKind::KubernetesVersion,
+                _ => ImpactEntryKind::ImageVersion,
+            };
+            let entry = ImpactEntry::nested(list, &stage.image, stage.version.as_str());
+            scope.entries.insert(EntryName::new(&entry));
+            (FailureKind::Risk(RiskKind::StageSkipped), &[][..])
         }
         _ => return None,
     };

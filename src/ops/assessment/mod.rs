@@ -13,6 +13,7 @@ mod policy;
 mod removals;
 mod risk_index;
 mod risks;
+mod slips;
 mod summary;
 mod timeline;
 
@@ -40,6 +41,7 @@ pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
+pub(crate) use slips::{SkippedStage, Slip};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
 pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
@@ -117,6 +119,7 @@ pub(crate) enum ItemContent<'a> {
     Risk(AssessedRisk<'a>),
     NodeRisk(AssessedNodeRisk<'a>),
     NodeStep(NodeStep<'a>),
+    SkippedStage(Box<SkippedStage>, RiskDecision<'a>),
     Change(ComparedObject<'a>, &'a Change<'a>),
     /// An object that is added, removed or renamed, or whose modification has no other item.
     Object(ComparedObject<'a>),
@@ -219,6 +222,7 @@ impl<'a> Assessment<'a> {
                 self.exit
                     .fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
             }
+            ItemContent::SkippedStage(..) => category == Category::Risk,
             _ if category == Category::Unknown && self.allows_missing(&content) => false,
             _ => self.exit.fails_on(category),
         };

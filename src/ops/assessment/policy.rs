@@ -107,6 +107,18 @@ impl<'p> LandscapePolicy<'p> {
         RiskDecision::Accepted(reasons)
     }
 
+    /// Decides on a risk that concerns no particular Shoot, so an entry with `shoots` does not apply.
+    pub(super) fn decide_for_landscape(self, kind: RiskKind) -> RiskDecision<'p> {
+        if !self.policy.fail_on.contains(&kind.code()) {
+            return RiskDecision::NotEnforced;
+        }
+        let mut entries = self.policy.accept.iter();
+        match entries.find(|entry| self.accepts(entry, kind, "")) {
+            Some(entry) => RiskDecision::Accepted(vec![entry.reason.as_str()]),
+            None => RiskDecision::Unaccepted,
+        }
+    }
+
     /// Whether an effect that a Shoot's manifest asks for is a risk.
     pub(super) fn gates(self, kind: RiskKind, shoot: &ShootPlan<'_>) -> bool {
         let (policy, name) = (self.policy, shoot.item.object.qualified());
@@ -205,7 +217,9 @@ impl DeniedKind {
     /// Returns every value, in the order of the help text.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let risks = RiskKind::ALL.iter().copied();
-        let risks = risks.filter(|kind| *kind != RiskKind::NoArtifact);
+        // Only `check` compares landscapes.
+        let risks =
+            risks.filter(|kind| !matches!(kind, RiskKind::NoArtifact | RiskKind::StageSkipped));
         let impacts = ImpactKind::ALL.into_iter().map(Self::Impact);
         impacts.chain(risks.map(Self::Risk)).chain([Self::Any])
     }

@@ -1,10 +1,10 @@
 //! The counts of one or more assessments, and the verdict that follows from them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, RecordedGap, RiskDecision,
-    Timeline,
+    Slip, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -63,6 +63,7 @@ pub(crate) struct Summary {
     /// Whether a risk concerns Shoots that are not in the input.
     pub may_harm_others: bool,
     pub side_effect: Option<SideEffect>,
+    pub slips: BTreeSet<Slip>,
     /// Whether the objects must be applied in a particular order.
     pub needs_order: bool,
     pub changed_objects: usize,
@@ -171,6 +172,7 @@ impl Summary {
         self.blocked_shoots += other.blocked_shoots;
         self.may_harm_others |= other.may_harm_others;
         self.side_effect = self.side_effect.into_iter().chain(other.side_effect).min();
+        self.slips.extend(other.slips.iter().cloned());
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
         self.removed_shoots += other.removed_shoots;
@@ -213,6 +215,7 @@ impl Summary {
             || self.nodes.is_disruptive()
             || self.timeline.is_disturbing()
             || self.side_effect.is_some()
+            || !self.slips.is_empty()
     }
 
     pub(crate) fn exit_code(&self) -> u8 {

@@ -6,6 +6,7 @@ mod neighbors;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
+pub(crate) mod slips;
 mod unread_neighbors;
 
 use std::collections::{BTreeSet, HashSet};

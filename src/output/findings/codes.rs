@@ -89,6 +89,11 @@ const CODES: &[CodeDescription] = &[
         "To check them too, give them values in the `variables` of a landscape in .cpcap.yaml.",
     ),
     row(
+        "check/unchecked-promotion",
+        "A version becomes supported, and the previous stage is not in the input.",
+        "Check all landscapes of `check.promotion-order` together.",
+    ),
+    row(
         "check/unit-changed",
         "A change to the deployer's objects can delete or update objects whose manifests stay.",
         "Turn off pruning and deletion before a rename or move. Before resuming, compare the manifests with the live objects.",

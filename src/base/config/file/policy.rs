@@ -1,5 +1,6 @@
 //! The `check` section: which risks fail `cpcap check`.
 
+use crate::base::config::file::Configuration;
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::base::model::cursor::Spanned;
@@ -7,7 +8,7 @@ use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::model::time::Time;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const POLICY_KEYS: [&str; 7] = [
+const POLICY_KEYS: [&str; 8] = [
     "fail-on",
     "forced-upgrade-days",
     "deny-node-replacement",
@@ -15,6 +16,7 @@ const POLICY_KEYS: [&str; 7] = [
     "accept",
     "allow-missing",
     "create-only",
+    "promotion-order",
 ];
 const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
 
@@ -36,6 +38,8 @@ pub struct CheckPolicy {
     pub(crate) allow_missing: AllowMissing,
     /// Patterns of the files whose Shoots are created anew, and never updated.
     pub(crate) create_only: Vec<Spanned<String>>,
+    /// The names of the landscapes, in the order in which a version becomes supported.
+    pub(crate) promotion_order: Vec<Spanned<String>>,
 }
 
 /// The value of `check.protect`. A Shoot that matches either list is protected.
@@ -64,6 +68,7 @@ impl Default for CheckPolicy {
             accept: Vec::new(),
             allow_missing: AllowMissing::default(),
             create_only: Vec::new(),
+            promotion_order: Vec::new(),
         }
     }
 }
@@ -111,6 +116,9 @@ impl ConfigParser<'_, '_> {
                 "protect" => policy.protect = self.protected_shoots(node, &path),
                 "allow-missing" => policy.allow_missing = self.allow_missing(node, &path),
                 "create-only" => policy.create_only = self.patterns(node, &path),
+                "promotion-order" => {
+                    policy.promotion_order = self.strings(node, &path, "landscape names");
+                }
                 "forced-upgrade-days" => {
                     let days =
                         self.parsed(node, &path, "a number of days", |text| text.parse().ok());
@@ -125,6 +133,27 @@ impl ConfigParser<'_, '_> {
             }
         }
         policy
+    }
+
+    /// Without `landscapes`, the names come from `--rendered` or from discovery.
+    pub(super) fn validate_promotion_order(&mut self, configuration: &Configuration) {
+        let (order, landscapes) = (
+            &configuration.policy.promotion_order,
+            &configuration.landscapes,
+        );
+        for (index, stage) in order.iter().enumerate() {
+            let name = stage.as_str();
+            let message = if order[..index].iter().any(|earlier| earlier.value == name) {
+                format!("duplicate landscape `{name}`")
+            } else if !landscapes.is_empty() && landscapes.iter().all(|known| known.name != name) {
+                format!("unknown landscape `{name}`")
+            } else if order.len() == 1 {
+                "expected a list of at least two landscapes".to_owned()
+            } else {
+                continue;
+            };
+            self.problem(stage.span, "check.promotion-order", message);
+        }
     }
 
     fn protected_shoots(&mut self, map: NodeId, field: &str) -> ProtectedShoots {

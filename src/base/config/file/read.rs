@@ -92,6 +92,7 @@ pub fn read_configuration(
         );
     }
     parser.read_root(root, &mut file);
+    parser.validate_promotion_order(&file);
     (file, parser.problems)
 }
 

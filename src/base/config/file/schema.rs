@@ -155,6 +155,9 @@ struct PolicySchema {
     allow_missing: Option<Vec<MissingHalfSchema>>,
     /// Files whose Shoots are created anew and never updated, in `.gitignore` syntax.
     create_only: Option<Texts>,
+    /// Landscapes in the order in which a version becomes supported, such as `[dev, canary, live]`.
+    /// Skipping one is the risk `stageSkipped`.
+    promotion_order: Option<Vec<String>>,
 }
 
 /// Selects the Shoots that match either list.

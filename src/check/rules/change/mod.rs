@@ -13,6 +13,7 @@ pub(crate) mod field_conflict;
 mod first_migration;
 pub(super) mod immutable_metadata;
 pub(crate) mod implicit_update;
+pub(crate) mod landscape_mismatch;
 mod limit_below_nodes;
 pub(super) mod lowered_node_limit;
 pub(super) mod machine_type_in_use;
@@ -22,6 +23,7 @@ pub(crate) mod populated_field;
 pub(crate) mod rejected_on_reapply;
 pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
+pub(crate) mod resized_machine_type;
 pub(crate) mod unknown_stored_state;
 mod users;
 pub(crate) mod version_drift;
@@ -42,6 +44,8 @@ pub static RULES: &[&Rule] = &[
     &claimed_image::RULE,
     &limit_below_nodes::RULE,
     &machine_type_in_use::RULE,
+    &resized_machine_type::RULE,
+    &landscape_mismatch::RULE,
     &dropped_vocabulary::RULE,
     &first_migration::RULE,
     &discarded_image_config::RULE,
@@ -76,6 +80,8 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
             &pool_version_in_use::RULE,
             &claimed_image::RULE,
             &limit_below_nodes::RULE,
+            &resized_machine_type::RULE,
+            &landscape_mismatch::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,
             &discarded_image_config::RULE,

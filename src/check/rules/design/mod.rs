@@ -4,6 +4,7 @@ mod boolean_values;
 mod capability_in_version_suffix;
 mod heavy_flavors;
 mod image_names_in_other_case;
+pub(crate) mod implausible_machine_type;
 mod redundant_all_values;
 mod single_value_capability;
 mod type_available_nowhere;
@@ -25,6 +26,7 @@ pub static RULES: &[&Rule] = &[
     &single_value_capability::RULE,
     &unknown_unavailable_type::RULE,
     &type_available_nowhere::RULE,
+    &implausible_machine_type::RULE,
     &image_names_in_other_case::RULE,
     &capability_in_version_suffix::RULE,
     &version_of_many_parts::RULE,

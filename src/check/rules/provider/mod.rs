@@ -18,6 +18,7 @@ mod lost_in_merge;
 mod malformed_pattern;
 mod malformed_setting;
 mod mapping_index;
+pub(crate) mod misnamed_artifact;
 pub(super) mod missing_artifact;
 mod missing_config;
 pub(super) mod missing_region;
@@ -35,7 +36,7 @@ mod region_setting;
 mod region_without_setting;
 mod repeated_entry;
 mod repeated_setting;
-mod shared_artifact;
+pub(crate) mod shared_artifact;
 pub(crate) mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;
@@ -109,6 +110,7 @@ pub static RULES: &[&Rule] = &[
     &no_bastion_artifact::RULE,
     &ambiguous_artifacts::RULE,
     &shared_artifact::RULE,
+    &misnamed_artifact::RULE,
     &flavor_without_architecture::RULE,
     &unknown_region::RULE,
     &region_without_setting::RULE,

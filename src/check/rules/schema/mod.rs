@@ -8,7 +8,7 @@ mod malformed_duration;
 mod malformed_list;
 mod malformed_quantity;
 mod malformed_time;
-mod memory_without_unit;
+pub(crate) mod memory_without_unit;
 mod misplaced_field;
 mod missing_kind;
 mod missing_quantity;

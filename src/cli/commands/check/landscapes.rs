@@ -6,12 +6,13 @@ use std::path::PathBuf;
 
 use super::args::CheckArgs;
 use crate::base::config::Gates;
-use crate::base::config::file::Configuration;
+use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::Definitions;
+use crate::ops::check::slips::{LandscapeFiles, LandscapeSlips, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::ops::diff::{DryRunRequest, ServerDryRun};
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
@@ -69,11 +70,12 @@ impl LandscapeCheck<'_> {
             })
             .collect();
         let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        let slips = find_slips(&landscapes, policy);
         let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
         let send = |request: &DryRunRequest| client.send(request);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&send));
-        for (loaded, duplicates) in landscapes.iter_mut().zip(duplicates) {
+        for ((loaded, duplicates), slips) in landscapes.iter_mut().zip(duplicates).zip(slips) {
             // What a rejected copy would do to the original is only a consequence of that error.
             loaded
                 .primary
@@ -101,6 +103,7 @@ impl LandscapeCheck<'_> {
             neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
             let mut assessment = findings.assess(&comparison, sources, policy);
             assessment.add_duplicates(duplicates);
+            slips.add_to(&mut assessment, request);
             report.add_landscape(&assessment, sources)?;
             if let Some(failure) = dry_run.as_ref().and_then(ServerDryRun::take_failure) {
                 return Err(failure.into());
@@ -161,4 +164,20 @@ fn configure_base(
     let deployment = loaded.sources.deployment_mut();
     deployment.previous_release = (release != deployment.release).then_some(release);
     base.map_or(loaded.settings.gates, |(gates, _)| gates)
+}
+
+fn find_slips(
+    landscapes: &[LoadedInputs<'_>],
+    policy: Option<&CheckPolicy>,
+) -> Vec<LandscapeSlips> {
+    let files = landscapes.iter().map(|loaded| LandscapeFiles {
+        name: loaded.landscape().unwrap_or_default(),
+        sources: &loaded.sources,
+        old: &loaded.old,
+        new: &loaded.primary,
+        settings: &loaded.settings,
+    });
+    let stages = policy.iter().flat_map(|policy| &policy.promotion_order);
+    let order: Vec<_> = stages.map(|stage| stage.as_str()).collect();
+    compare_landscapes(&files.collect::<Vec<_>>(), &order)
 }

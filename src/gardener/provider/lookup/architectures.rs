@@ -1,11 +1,9 @@
 //! The architecture that a provider image is used or named for. An image boots on only one.
 
 use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values, traits};
-use crate::gardener::provider::config::{
-    ArchitectureAt, ImageReference, ProviderFieldNames, ProviderFlavor, ProviderVersion,
-    RegionMapping,
-};
+use crate::gardener::capability::{Vocabulary, traits};
+use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::lookup::references::list_references;
 
 /// An image reference that `providerConfig` maps to a single architecture.
 #[derive(Clone, Copy, Debug)]
@@ -21,55 +19,16 @@ pub(crate) fn list_uses<'t>(
     vocabulary: &Vocabulary<'t>,
     version: &ProviderVersion<'t>,
 ) -> Vec<ArchitectureUse<'t>> {
-    let mut uses = Vec::new();
-    let mut add =
-        |references: &[ImageReference<'t>],
-         regions: &[RegionMapping<'t>],
-         architecture_in: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
-            let global =
-                (references.iter()).map(|reference| (Some(reference.field), reference.value, None));
-            let regional =
-                (regions.iter()).map(|region| (fields.in_region, region.reference, Some(region)));
-            for (field, artifact, region) in global.chain(regional) {
-                if let Some((field, architecture)) = field.zip(architecture_in(region))
-                    && fields.of_one_architecture.contains(&field)
-                    && !artifact.is_empty()
-                {
-                    uses.push(ArchitectureUse {
-                        field,
-                        artifact,
-                        architecture,
-                    });
-                }
-            }
-        };
-    add(
-        &version.references,
-        &version.regions,
-        &|region| match (fields.architecture, region) {
-            (ArchitectureAt::Version, _) => Some(version.architecture()),
-            (ArchitectureAt::Region, Some(region)) => Some(region.architecture()),
-            (ArchitectureAt::Region, None) | (ArchitectureAt::Nowhere, _) => None,
-        },
-    );
-    for flavor in version.flavors.iter() {
-        let only = find_only_architecture(vocabulary, flavor);
-        add(&flavor.references, &flavor.regions, &|_| only);
-    }
-    uses
-}
-
-fn find_only_architecture<'t>(
-    vocabulary: &Vocabulary<'t>,
-    flavor: &ProviderFlavor<'t>,
-) -> Option<&'t str> {
-    let values = vocabulary
-        .defaulted(&flavor.capabilities, ARCHITECTURE)
-        .unwrap_or_else(|| declared_values(&flavor.capabilities, ARCHITECTURE));
-    match values {
-        [only] => Some(only.value),
-        _ => None,
-    }
+    let uses = list_references(fields, vocabulary, version).into_iter();
+    uses.filter(|usage| fields.of_one_architecture.contains(&usage.field))
+        .filter_map(|usage| {
+            Some(ArchitectureUse {
+                field: usage.field,
+                artifact: usage.artifact,
+                architecture: usage.architecture?,
+            })
+        })
+        .collect()
 }
 
 /// Returns the architecture in a reference such as `gardenlinux-arm64-1877`, if it names only one.

@@ -8,6 +8,7 @@
 pub(crate) mod architectures;
 mod artifact;
 mod offers;
+pub(crate) mod references;
 mod resolve;
 mod strategy;
 

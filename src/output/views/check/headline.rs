@@ -3,7 +3,9 @@
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
-use crate::ops::assessment::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
+use crate::ops::assessment::{
+    Category, FailureKind, FailureScope, Failures, Slip, Summary, Verdict,
+};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
     describe_maintenance, describe_restarts, describe_unapplied_files, name_shoots,
@@ -69,6 +71,7 @@ impl CheckOutcome<'_> {
         }
         let accepted = self.failures.most_important_accepted();
         clauses.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
+        clauses.extend(summary.slips.first().map(describe_slip));
         if !effects.is_empty() {
             clauses.push(format!("the change {}", join_with_and(&effects)));
         }
@@ -117,6 +120,28 @@ impl CheckOutcome<'_> {
             _ => return lead,
         };
         format!("{lead}: {reason}")
+    }
+}
+
+fn describe_slip(slip: &Slip) -> String {
+    match slip {
+        Slip::ProviderImage(reference) => {
+            // The last segment of a path names the image, unless it is only a version.
+            let name = reference
+                .rsplit('/')
+                .next()
+                .filter(|name| name.contains(char::is_alphabetic));
+            format!(
+                "provider image {} may be the wrong one",
+                name.unwrap_or(reference)
+            )
+        }
+        Slip::MachineType(name) => format!("machine type {name} may have wrong values"),
+        Slip::MemoryWithoutUnit(number) => format!("a machine type has {number} bytes of memory"),
+        Slip::EmptyRegion(name) => format!("the new region {name} has no provider images"),
+        Slip::EarlyPromotion(version) => {
+            format!("{version} becomes supported while it is a preview in another landscape")
+        }
     }
 }
 
@@ -173,6 +198,13 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
         RiskKind::ArtifactChanged => {
             format!("{shoots} would get a different provider image for the same version")
+        }
+        RiskKind::StageSkipped => {
+            let versions = match scope.entries.first() {
+                Some(name) if scope.entries.len() == 1 => describe_entry(&name.entry(), 1),
+                _ => pluralize(scope.entries.len(), "version"),
+            };
+            format!("{versions} would skip a stage of the promotion order")
         }
         RiskKind::ShootRemoved => format!("the change deletes {shoots}, which needs approval"),
         RiskKind::ShootHibernated => {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::dry_run::describe_dry_run;
 use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::base::config::risk::RiskKind;
 use crate::ops::assessment::{Category, Verdict};
 use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
 
@@ -121,6 +122,9 @@ impl CheckReport {
         );
         let (first, _) = risks.first()?;
         let entries = risks.iter().map(|(risk, lists)| {
+            if *risk == RiskKind::StageSkipped.code() {
+                return format!("`{{risk: {risk}, until: DATE, reason: TEXT}}`");
+            }
             let names = lists
                 .iter()
                 .flat_map(|shoots| shoots.iter().map(String::as_str));

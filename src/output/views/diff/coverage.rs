@@ -100,6 +100,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
             "profile"
         }
+        CoverageGap::UncheckedPromotion => "version",
         CoverageGap::UnanalyzedField => "changed field",
     }
 }
@@ -127,6 +128,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("the users of {subject} must be deleted first")
         }
         CoverageGap::NoDryRun => format!("the API server has not confirmed {subject}"),
+        CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
         CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
         CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),
     }

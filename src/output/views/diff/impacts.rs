@@ -561,6 +561,7 @@ pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
         (ImpactEntryKind::Zone | ImpactEntryKind::AccessRestriction, region, name) => {
             format!("{noun} {name} of region {region}")
         }
+        (ImpactEntryKind::Setting, kind, name) if !kind.is_empty() => format!("{kind} {name}"),
         _ => format!("{noun} {entry}"),
     }
 }

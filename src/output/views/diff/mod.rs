@@ -22,6 +22,7 @@ mod report;
 mod risks;
 mod routine;
 mod siblings;
+mod stages;
 mod status;
 mod summary;
 mod text;

@@ -7,7 +7,7 @@ use super::entry::EntrySubject;
 use super::matrix::ChangeMatrix;
 use super::{
     EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus, TimelineTable,
-    describe_entry, fields, merge_entries, messages, nodes, risks, routine, summary,
+    describe_entry, fields, merge_entries, messages, nodes, risks, routine, stages, summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -284,6 +284,9 @@ impl<'a> ReportContext<'a> {
                 }
                 .failing(item.fails)
             }
+            ItemContent::SkippedStage(ref stage, ref decision) => {
+                stages::describe_stage(self, item, stage, decision)
+            }
             ItemContent::Finding(_)
             | ItemContent::Risk(_)
             | ItemContent::Change(..)
@@ -315,6 +318,7 @@ impl<'a> ReportContext<'a> {
         let mut finding = match &item.content {
             ItemContent::Finding(finding) => wrap(Finding::clone(finding)),
             ItemContent::Risk(risk) => risks::build_finding(self, item, risk),
+            ItemContent::SkippedStage(stage, _) => stages::build_finding(item, stage),
             ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {

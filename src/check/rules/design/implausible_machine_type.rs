@@ -1,0 +1,207 @@
+use std::collections::HashMap;
+
+use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::quantity::Quantity;
+use crate::base::source::Span;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+
+rule!(
+    "design/implausible-machine-type",
+    Design,
+    Warning,
+    Effective(check),
+    "A machine type has an implausible size, or a different architecture than the rest of its \
+     family."
+);
+
+const NANOS: i128 = 1_000_000_000;
+/// The limits are at least a factor of two beyond what the large clouds sell.
+const MIN_CPU_NANOS: i128 = NANOS / 10;
+const MIN_MEMORY: i128 = 256 << 20;
+const MIN_MEMORY_PER_CPU: i128 = 128 << 20;
+const MAX_MEMORY_PER_CPU: i128 = 512 << 30;
+const MAX_GPUS_ABOVE_CPUS: i128 = 32;
+
+/// A quantity that no machine has.
+pub(crate) struct ImplausibleSize {
+    field: &'static str,
+    span: Span,
+    /// Continues `machine type NAME has`.
+    description: String,
+}
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let provider = *view.profile.provider_type;
+    let machine_types = &view.profile.machine_types;
+    if !machine_types.iter().any(is_checked) {
+        return;
+    }
+    let outliers = find_outliers(view);
+    walk::machine_types(view.profile, |path, machine_type| {
+        if !is_checked(machine_type) {
+            return;
+        }
+        let name = machine_type.name;
+        if let Some(size) = find_implausible_size(machine_type)
+            && !lacks_unit(view, machine_type)
+        {
+            let message = format!(
+                "machine type {} has {}, which is implausible. The cluster autoscaler plans with \
+                 these values when it scales a pool up from zero, so it adds no nodes or the wrong \
+                 number",
+                messages::quoted(*name),
+                size.description
+            );
+            reporter.report(
+                FindingBuilder::new(size.span, path.field(size.field), message)
+                    .value(*name)
+                    .help("compare the numbers and their units with the provider's catalog"),
+            );
+        }
+        if let Some(sibling) = outliers.get(*name)
+            && let Some(own) = find_architecture(view, machine_type)
+            && let Some(usual) = find_architecture(view, sibling)
+        {
+            let message = format!(
+                "machine type {} is {}, but {} of the same {provider} family is {}. Pools with the \
+                 wrong one get an image that does not boot",
+                messages::quoted(*name),
+                messages::quoted(own),
+                messages::quoted(*sibling.name),
+                messages::quoted(usual)
+            );
+            reporter.report(
+                FindingBuilder::new(name.span, path.field("name"), message)
+                    .value(*name)
+                    .also(sibling.name.span, "a machine type of the same family")
+                    .help("set the same architecture for the whole family"),
+            );
+        }
+    });
+}
+
+/// An inherited machine type is reported for the parent.
+fn is_checked(machine_type: &MachineType<'_>) -> bool {
+    !machine_type.name.span.is_elsewhere() && *machine_type.usable != Some(false)
+}
+
+/// Other rules report a missing, empty or negative quantity.
+pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<ImplausibleSize> {
+    let (cpu, memory) = (machine_type.cpu.as_ref()?, machine_type.memory.as_ref()?);
+    let (nanos, bytes) = (cpu.nano_units()?, memory.whole_units()?);
+    let size = |field, quantity: &Spanned<Option<Quantity>>, description| {
+        Some(ImplausibleSize {
+            field,
+            span: quantity.span,
+            description,
+        })
+    };
+    if nanos < 0 || bytes < 0 || !cpu.has_digits() || !memory.has_digits() {
+        return None;
+    }
+    if nanos < MIN_CPU_NANOS {
+        return size("cpu", &machine_type.cpu, format!("`{cpu}` CPUs"));
+    }
+    let per_cpu = bytes.saturating_mul(NANOS) / nanos;
+    if bytes < MIN_MEMORY || !(MIN_MEMORY_PER_CPU..=MAX_MEMORY_PER_CPU).contains(&per_cpu) {
+        let description = format!("`{memory}` of memory and `{cpu}` CPUs");
+        return size("memory", &machine_type.memory, description);
+    }
+    let gpu = machine_type.gpu.as_ref().filter(|gpu| gpu.sign() > 0)?;
+    if gpu.whole_units()? > nanos / NANOS + MAX_GPUS_ABOVE_CPUS {
+        let description = format!("`{gpu}` GPUs and `{cpu}` CPUs");
+        return size("gpu", &machine_type.gpu, description);
+    }
+    None
+}
+
+/// Whether `schema/memory-without-unit` reports the machine type.
+fn lacks_unit(view: &ProfileView<'_>, machine_type: &MachineType<'_>) -> bool {
+    let raw = view.item.text.get(machine_type.memory.span.range());
+    let number = raw.unwrap_or_default().trim_matches(['"', '\'']);
+    number
+        .parse::<u32>()
+        .is_ok_and(|bytes| (1..512 << 20).contains(&bytes))
+}
+
+/// Maps each machine type that contradicts its family to a sibling with the usual architecture.
+fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, &'a MachineType<'a>> {
+    let provider = *view.profile.provider_type;
+    let members = || {
+        view.profile
+            .machine_types
+            .iter()
+            .filter_map(|machine_type| {
+                let family = find_family(provider, *machine_type.name)?;
+                Some((family, find_architecture(view, machine_type)?, machine_type))
+            })
+    };
+    // Only a family with a member of another architecture can be mixed, and those are few.
+    let mut families: HashMap<_, Vec<(&str, usize, &MachineType<'_>)>> = members()
+        .filter(|(_, architecture, _)| *architecture != DEFAULT_ARCHITECTURE)
+        .map(|(family, ..)| (family, Vec::new()))
+        .collect();
+    let mut outliers = HashMap::new();
+    if families.is_empty() {
+        return outliers;
+    }
+    for (family, architecture, machine_type) in members() {
+        let Some(groups) = families.get_mut(&family) else {
+            continue;
+        };
+        match groups.iter_mut().find(|(known, ..)| *known == architecture) {
+            Some((_, count, _)) => *count += 1,
+            None => groups.push((architecture, 1, machine_type)),
+        }
+    }
+    for (family, architecture, machine_type) in members().filter(|(.., own)| is_checked(own)) {
+        // A parent's entry wins. In a tie, the default is more likely to be an omission.
+        let groups = families.get(&family).into_iter().flatten();
+        let usual = groups.max_by_key(|(name, count, first)| {
+            let is_inherited = first.name.span.is_elsewhere();
+            (is_inherited, *count, *name != DEFAULT_ARCHITECTURE)
+        });
+        if let Some((_, _, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
+            outliers.insert(*machine_type.name, *sibling);
+        }
+    }
+    outliers
+}
+
+/// The parts of a name that determine the processor, for the providers with a naming scheme.
+fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    let family = match provider {
+        // `m6g.large`, `ecs.g8y.large`
+        "aws" | "alicloud" => name.rsplit_once('.')?.0,
+        // `t2a-standard-4`
+        "gcp" => name.split_once('-')?.0,
+        // `Standard_D4ps_v5`
+        "azure" => {
+            let (series, rest) = name.split_at(name.find(is_digit)?);
+            let features = rest.trim_start_matches(is_digit);
+            return series
+                .starts_with("Standard_")
+                .then_some((series, features));
+        }
+        _ => return None,
+    };
+    family.contains(is_digit).then_some((family, ""))
+}
+
+/// `None` if a profile with capabilities does not give the machine type exactly one.
+fn find_architecture<'t>(
+    view: &ProfileView<'_>,
+    machine_type: &MachineType<'t>,
+) -> Option<&'t str> {
+    match declared_values(&machine_type.capabilities, ARCHITECTURE) {
+        _ if view.vocabulary.is_empty() => {
+            Some(machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE))
+        }
+        [only] => Some(only.value),
+        _ => None,
+    }
+}

@@ -1,0 +1,158 @@
+//! Pairs each edited CloudProfile with its counterparts in the other landscapes.
+
+use std::collections::HashSet;
+
+use super::{LandscapeSlips, images, promotion};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use crate::base::config::Settings;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::source::{FileId, Place, Sources, Span};
+
+/// The manifests of one landscape. A file that did not change has the same ID in both revisions, and
+/// a manifest has the same ID in the sources of every landscape.
+pub(crate) struct LandscapeFiles<'a> {
+    pub name: &'a str,
+    pub sources: &'a Sources,
+    pub old: &'a [InputFile],
+    pub new: &'a [InputFile],
+    pub settings: &'a Settings,
+}
+
+/// One revision of a CloudProfile.
+#[derive(Clone, Copy)]
+pub(super) struct ProfileManifest<'a> {
+    pub item: &'a DecodedObject<'a>,
+    pub spec: &'a CloudProfile<'a>,
+}
+
+/// A CloudProfile of one landscape.
+#[derive(Clone, Copy)]
+pub(super) struct LandscapeProfile<'a> {
+    pub landscape: &'a str,
+    pub settings: &'a Settings,
+    pub new: ProfileManifest<'a>,
+    /// `None` if the change adds the profile.
+    pub old: Option<ProfileManifest<'a>>,
+    is_edited: bool,
+}
+
+/// Returns the slips of each landscape. `order` is the configured promotion order.
+pub(crate) fn compare_landscapes(
+    landscapes: &[LandscapeFiles<'_>],
+    order: &[&str],
+) -> Vec<LandscapeSlips> {
+    let mut slips = Vec::new();
+    slips.resize_with(landscapes.len(), LandscapeSlips::default);
+    if landscapes.len() < 2 && order.is_empty()
+        || landscapes
+            .iter()
+            .all(|one| one.list_profile_files(one.new, one.old).is_empty())
+    {
+        return slips;
+    }
+    let parsed: Vec<_> = landscapes
+        .iter()
+        .map(|one| {
+            let parse =
+                |inputs, except| parse_files(one.sources, &one.list_profile_files(inputs, except));
+            (parse(one.old, one.new), parse(one.new, &[]))
+        })
+        .collect();
+    let decoded: Vec<_> = parsed
+        .iter()
+        .map(|(old, new)| (Landscape::new(old), Landscape::new(new)))
+        .collect();
+    let profiles: Vec<_> = landscapes
+        .iter()
+        .zip(&decoded)
+        .map(|(files, (old, new))| files.pair_revisions(old, new))
+        .collect();
+    let loaded: Vec<_> = landscapes.iter().map(|one| one.name).collect();
+    for (index, (own, slips)) in profiles.iter().zip(&mut slips).enumerate() {
+        for profile in own.iter().filter(|profile| profile.is_edited) {
+            let others = profiles.iter().enumerate();
+            let others: Vec<_> = others
+                .filter(|(position, _)| *position != index)
+                .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
+                .collect();
+            slips
+                .warnings
+                .extend(images::compare_images(profile, &others));
+            promotion::check_promotions(profile, &others, order, &loaded, slips);
+        }
+    }
+    slips
+}
+
+impl<'a> LandscapeFiles<'a> {
+    /// The manifests among `inputs` that may have a CloudProfile. This saves parsing the Shoots.
+    fn list_profile_files(&self, inputs: &[InputFile], except: &[InputFile]) -> Vec<InputFile> {
+        let except: HashSet<FileId> = except.iter().map(|input| input.file).collect();
+        let is_wanted = |input: &&InputFile| {
+            let source = self.sources.get(input.file);
+            !except.contains(&input.file)
+                && !source.is_stored()
+                && source.text().contains("machineTypes")
+        };
+        inputs.iter().filter(is_wanted).copied().collect()
+    }
+
+    /// `old` has only the files that the change edits or removes.
+    fn pair_revisions(
+        &self,
+        old: &'a Landscape<'a>,
+        new: &'a Landscape<'a>,
+    ) -> Vec<LandscapeProfile<'a>> {
+        let pair = |new: ProfileManifest<'a>| {
+            let is_edited = self.old.iter().all(|input| input.file != new.item.file);
+            let old = match is_edited {
+                true => list_profiles(old).find(|old| old.name() == new.name()),
+                false => Some(new),
+            };
+            LandscapeProfile {
+                landscape: self.name,
+                settings: self.settings,
+                new,
+                old,
+                is_edited,
+            }
+        };
+        list_profiles(new).map(pair).collect()
+    }
+}
+
+fn list_profiles<'a>(landscape: &'a Landscape<'a>) -> impl Iterator<Item = ProfileManifest<'a>> {
+    landscape.items.iter().filter_map(|item| match &item.body {
+        ObjectSpec::CloudProfile(spec) if item.document.readable() => {
+            Some(ProfileManifest { item, spec })
+        }
+        _ => None,
+    })
+}
+
+impl<'a> ProfileManifest<'a> {
+    fn name(self) -> &'a str {
+        *self.item.object.meta.name
+    }
+
+    pub(super) fn place(self, span: Span) -> Place {
+        let file = self.item.file;
+        Place { file, span }
+    }
+}
+
+impl LandscapeProfile<'_> {
+    /// The profile of the same type and name. The name may differ if both landscapes have only one
+    /// profile of the type.
+    fn find_counterpart(&self, siblings: &[Self], candidates: &[Self]) -> Option<Self> {
+        let has_type =
+            |other: &&Self| *other.new.spec.provider_type == *self.new.spec.provider_type;
+        let candidates: Vec<_> = candidates.iter().filter(has_type).copied().collect();
+        match candidates[..] {
+            [only] if siblings.iter().filter(has_type).count() == 1 => Some(only),
+            _ => candidates
+                .into_iter()
+                .find(|other| other.new.name() == self.new.name()),
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Finds the likely mistakes in a profile change that the API server accepts, and that only the base
+//! or another landscape reveals.
+
+mod images;
+mod landscapes;
+mod profiles;
+mod promotion;
+
+use std::collections::HashSet;
+
+use super::CheckRequest;
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::{Finding, Severity};
+use crate::check::rules::{FindingBuilder, Rule};
+use crate::check::suppress::{SuppressionIndex, set_anchors};
+use crate::ops::assessment::{Assessment, Category, ItemContent, SkippedStage, Slip};
+
+pub(crate) use landscapes::{LandscapeFiles, compare_landscapes};
+
+/// A warning, and what the first line of the report says about it.
+struct SlipFinding {
+    slip: Slip,
+    finding: Finding,
+}
+
+/// What the other landscapes reveal about the change to one.
+#[derive(Default)]
+pub(crate) struct LandscapeSlips {
+    warnings: Vec<SlipFinding>,
+    skipped_stages: Vec<SkippedStage>,
+    /// The versions whose previous stage is not in the input.
+    unchecked: Vec<(String, Finding)>,
+}
+
+impl LandscapeSlips {
+    /// Adds these slips, those that the base reveals, and those among the new lint warnings.
+    pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
+        let (mut reported, mut slips) = (HashSet::new(), Vec::new());
+        for item in &assessment.items {
+            if let ItemContent::Finding(finding) = &item.content
+                && matches!(item.category, Category::Error | Category::Warning)
+                && let Some(slip) = Slip::from_lint(finding)
+            {
+                reported.insert(finding.place);
+                slips.extend((finding.severity > Severity::Note).then_some(slip));
+            }
+        }
+        let mut warnings = profiles::find_resized_machine_types(assessment.comparison);
+        warnings.extend(self.warnings);
+        warnings.extend(profiles::find_empty_regions(assessment, &mut slips));
+        let map = SourceMap::new(request.sources);
+        for SlipFinding { slip, mut finding } in apply_settings(warnings, request) {
+            map.relocate(&mut finding);
+            if reported.contains(&finding.place) {
+                continue;
+            }
+            slips.extend((finding.severity > Severity::Note).then_some(slip));
+            let category = match finding.severity >= request.deny {
+                true => Category::Error,
+                false => Category::Warning,
+            };
+            assessment.add_findings(category, [finding]);
+        }
+        assessment.summary.slips.extend(slips);
+        for mut stage in self.skipped_stages {
+            map.relocate(&mut stage.finding);
+            assessment.add_skipped_stage(stage);
+        }
+        for (version, mut finding) in self.unchecked {
+            map.relocate(&mut finding);
+            let gap = CoverageGap::UncheckedPromotion;
+            assessment.summary.record_gap(gap, version);
+            assessment.add_findings(Category::Gap, [finding]);
+        }
+    }
+}
+
+/// Applies the rule selection, severities and suppressions, as `lint` does.
+fn apply_settings(mut warnings: Vec<SlipFinding>, request: CheckRequest<'_>) -> Vec<SlipFinding> {
+    let (sources, settings) = (request.sources, request.settings);
+    let used: HashSet<_> = warnings.iter().map(|one| one.finding.place.file).collect();
+    let inputs = request.new.iter().copied();
+    let inputs: Vec<InputFile> = inputs.filter(|input| used.contains(&input.file)).collect();
+    let files = parse_files(sources, &inputs);
+    let landscape = Landscape::new(&files);
+    let mut suppressions = SuppressionIndex::new(files.iter(), landscape.items.iter(), sources);
+    warnings.retain_mut(|SlipFinding { finding, .. }| {
+        let (rule, file) = (finding.rule, finding.place.file);
+        let severity = settings.choice.severity(rule, file);
+        finding.severity = severity.unwrap_or(finding.severity);
+        set_anchors(std::slice::from_mut(finding), files.iter());
+        settings.choice.shows(rule, file)
+            && (finding.severity >= settings.level || settings.choice.selects(rule, file))
+            && (!settings.silences || suppressions.apply(&mut vec![finding.clone()], sources) == 0)
+    });
+    warnings
+}
+
+impl SlipFinding {
+    fn new(
+        slip: Slip,
+        rule: &'static Rule,
+        profile: &DecodedObject<'_>,
+        report: FindingBuilder,
+    ) -> Option<Self> {
+        let mut findings = Vec::new();
+        rule.reporter_of(profile, &mut findings).report(report);
+        let finding = findings.pop()?;
+        Some(Self { slip, finding })
+    }
+}

@@ -1,0 +1,124 @@
+//! The slips that the base of a profile reveals.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use super::SlipFinding;
+use crate::analysis::impact::{ImpactEntryKind, ImpactKind};
+use crate::analysis::messages::{quoted, quoted_short_list};
+use crate::base::finding::Severity;
+use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::model::path::FieldPath;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::change::resized_machine_type::{self, UsedMachineType};
+use crate::check::rules::provider::no_artifact;
+use crate::gardener::provider::lookup::references::list_global_references;
+use crate::ops::assessment::{Assessment, ItemContent, Slip};
+use crate::ops::diff::Comparison;
+
+/// A message names about this many Shoots.
+const NAMED_SHOOTS: usize = 3;
+
+pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<SlipFinding> {
+    let mut warnings = Vec::new();
+    for object in comparison.objects() {
+        let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
+            continue;
+        };
+        let mut users: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+        for change in &object.details.changes {
+            if let Some(entry) = &change.entry
+                && (change.kind(), entry.list)
+                    == (ImpactKind::Changed, ImpactEntryKind::MachineType)
+                && !change.pools.is_empty()
+            {
+                let pools = change.pools.iter();
+                let shoots = pools.map(|pool| qualified_name(pool.namespace, pool.shoot));
+                users.entry(&entry.name).or_default().extend(shoots);
+            }
+        }
+        for (index, new) in written.machine_types.iter().enumerate() {
+            let mut previous = old.profile.machine_types.iter();
+            if let Some(shoots) = users.remove(*new.name)
+                && let Some(old) = previous.find(|old| *old.name == *new.name)
+                && let Some(report) = resized_machine_type::check(&UsedMachineType {
+                    old,
+                    new,
+                    index,
+                    users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
+                })
+            {
+                let slip = Slip::MachineType((*new.name).to_owned());
+                let rule = &resized_machine_type::RULE;
+                warnings.extend(SlipFinding::new(slip, rule, object.item, report));
+            }
+        }
+    }
+    warnings
+}
+
+/// Finds the added regions in which no version has a provider image. Where `lint` has reported the
+/// versions, they are only added to `slips`. It takes them for existing problems if they lack another
+/// region in the base.
+pub(super) fn find_empty_regions(
+    assessment: &Assessment<'_>,
+    slips: &mut Vec<Slip>,
+) -> Vec<SlipFinding> {
+    let mut warnings = Vec::new();
+    for object in assessment.comparison.objects() {
+        let Some([old, new]) = object.profiles else {
+            continue;
+        };
+        let Some(artifacts) = new.artifacts.as_ref().filter(|_| {
+            object.item.object.kind == ObjectKind::CloudProfile
+                && new.has_readable_provider_config()
+        }) else {
+            continue;
+        };
+        let known: HashSet<_> = old.profile.regions.iter().map(|old| *old.name).collect();
+        let regions = new.profile.regions.iter().enumerate();
+        let mut added: Vec<_> = regions
+            .filter(|(_, region)| !known.contains(*region.name))
+            .collect();
+        let entries = || artifacts.config.entries().map(|(_, _, entry)| entry);
+        if added.is_empty()
+            || entries()
+                .flat_map(list_global_references)
+                .any(|image| !image.value.is_empty())
+        {
+            continue;
+        }
+        let mappings = entries().flat_map(|entry| entry.mappings());
+        let mapped: HashSet<_> = mappings.map(|mapping| *mapping.name).collect();
+        added.retain(|(_, region)| !mapped.is_empty() && !mapped.contains(*region.name));
+        let reported = assessment
+            .items
+            .iter()
+            .find_map(|item| match &item.content {
+                ItemContent::Finding(finding)
+                    if finding.rule == no_artifact::RULE.name
+                        && finding.subject == *object.item.subject() =>
+                {
+                    Some(finding.severity)
+                }
+                _ => None,
+            });
+        for (index, region) in added {
+            let slip = Slip::EmptyRegion((*region.name).to_owned());
+            if let Some(severity) = reported {
+                slips.extend((severity > Severity::Note).then_some(slip));
+                continue;
+            }
+            let message = format!(
+                "`providerConfig` has no provider image in the new region {}, so no Shoot gets \
+                 nodes there",
+                quoted(*region.name)
+            );
+            let path = FieldPath::from("spec.regions").index(index);
+            let report = FindingBuilder::new(region.name.span, path, message)
+                .help("add the region to the image versions in `providerConfig`");
+            let rule = &no_artifact::RULE;
+            warnings.extend(SlipFinding::new(slip, rule, object.item, report));
+        }
+    }
+    warnings
+}

@@ -1,0 +1,37 @@
+//! Describes a version that skips a stage of the promotion order.
+
+use super::context::ReportContext;
+use super::entry::EntrySubject;
+use super::risks::describe_acceptance;
+use super::{ReportEntry, ReportFinding};
+use crate::base::config::risk::RiskKind;
+use crate::ops::assessment::{AssessedItem, EditKey, RiskDecision, SkippedStage};
+
+const KIND: RiskKind = RiskKind::StageSkipped;
+
+pub(super) fn describe_stage(
+    context: ReportContext<'_>,
+    item: &AssessedItem<'_>,
+    stage: &SkippedStage,
+    decision: &RiskDecision<'_>,
+) -> ReportEntry {
+    let finding = &stage.finding;
+    let subject = EntrySubject {
+        kind: finding.subject.kind().to_owned(),
+        name: finding.subject.qualified(),
+    };
+    let heading = format!("{} {}", subject.kind, subject.name);
+    let mut entry = ReportEntry {
+        location: context.sources.place_of(finding.place),
+        edits: vec![EditKey::for_finding(context.assessment, finding)],
+        subject: Some(subject),
+        ..ReportEntry::new(item.category, heading, &finding.message)
+    };
+    entry.add_detail("risk", Some(KIND.code().to_owned()));
+    entry.add_detail("accepted", describe_acceptance(context, KIND, decision));
+    entry.failing(item.fails)
+}
+
+pub(super) fn build_finding(item: &AssessedItem<'_>, stage: &SkippedStage) -> ReportFinding {
+    ReportFinding::for_risk(item, KIND, &[], stage.finding.clone())
+}
