@@ -3,7 +3,7 @@
 //! An edit of rendered output is transferred to its source files. Every landscape that uses them is
 //! then rendered again, and must differ by exactly the edits that were planned for it.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use serde_json::Value;
@@ -13,7 +13,9 @@ use crate::analysis::messages;
 use crate::base::model::object::GROUP;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::base::yaml;
-use crate::edit::{FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference};
+use crate::edit::{
+    FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference, input_files,
+};
 use crate::host::{CliError, Io};
 use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
 use crate::sources::runner::LoadedInputs;
@@ -459,20 +461,4 @@ fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {
     SourceEditError::SeparateSources {
         landscapes: names.map(str::to_owned).collect(),
     }
-}
-
-/// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
-fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
-    let mut on_disk: HashMap<&str, FileId> = HashMap::new();
-    for (file, source) in sources
-        .iter()
-        .filter(|(_, source)| source.rendered_from().is_none())
-    {
-        on_disk.entry(source.path()).or_insert(file);
-    }
-    let inputs = rendered.rendered_from().unwrap_or_default().iter();
-    let paths = inputs
-        .map(|file| sources.get(*file).path())
-        .chain([rendered.path()]);
-    paths.filter_map(|path| on_disk.remove(path)).collect()
 }
