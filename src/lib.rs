@@ -1,5 +1,9 @@
 //! Validates Gardener `CloudProfile`, `NamespacedCloudProfile` and `Shoot` manifests offline.
 //!
+//! The `cpcap` binary is also a pre-merge gate. `cpcap check` renders two revisions of a repository,
+//! simulates the apply, forecasts each Shoot before and after, and passes only what it has seen.
+//! It is not part of the library; [`diff::diff`] is the comparison that it builds on.
+//!
 //! These entry points take manifest text, settings and a reference time. They do not read files, the
 //! clock or the environment, do not print, and do not panic on invalid input.
 //!

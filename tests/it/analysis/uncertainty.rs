@@ -77,7 +77,7 @@ fn scenarios() -> Vec<Scenario> {
         ),
         extra(
             "Duplicate",
-            format!("{other}---\n{other}  typo: 1\n"),
+            format!("{other}---\n{other}  purpose: [1]\n"),
             &["extra.yaml:3", "extra.yaml:20"],
             &[
                 "lint", "uses", "resolve", "maintain", "table", "add", "retire", "migrate",
