@@ -107,7 +107,8 @@ impl Duplicates {
         // An export is of one garden, so all Shoots go there, unless others are defined twice too.
         let is_one_garden = has_export
             && old.values().all(|items| items.len() == 1)
-            && (new.iter())
+            && new
+                .iter()
                 .all(|(key, items)| key.0 == ObjectKind::Shoot || count_variants(items) == 1);
         for (key, items) in new.iter().filter(|(_, items)| items.len() > 1) {
             let previous = old.get(key).map_or(&[][..], Vec::as_slice);
@@ -123,7 +124,9 @@ impl Duplicates {
                     && (is_identical || !previous.iter().any(|other| other.is_equivalent(item)))
             });
             let Some(item) = edited.max_by_key(|item| {
-                (previous.iter()).all(|other| other.source.path() != item.source.path())
+                previous
+                    .iter()
+                    .all(|other| other.source.path() != item.source.path())
             }) else {
                 continue;
             };

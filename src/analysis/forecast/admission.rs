@@ -85,7 +85,8 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         cleanup.extend(plan_cleanup(item.cursor(), &new, &forecaster.deployment));
         let cleaned = (!cleanup.is_empty())
             .then(|| cleanup.apply_to(item.document, item.text, item.object.node));
-        let manifest = (cleaned.as_ref())
+        let manifest = cleaned
+            .as_ref()
             .and_then(|document| {
                 Some(Cursor::new(
                     &document.tree,
@@ -137,7 +138,8 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let mut rejections = self.list_rejections(old, new, Some(catalog));
         if !rejections.is_empty() {
             let ForecastSubject { item, shoot } = self.subject;
-            let known = (self.manifest_errors)
+            let known = self
+                .manifest_errors
                 .get_or_init(|| self.list_rejections(shoot, (shoot, item.cursor()), None));
             rejections.retain(|rejection| is_operation(rejection) || !known.contains(rejection));
         }
@@ -153,15 +155,18 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let (forecaster, item) = (self.forecaster, self.subject.item);
         let profile = forecaster.profile;
         let mut extension = ExtensionInputs {
-            provider: (profile.artifacts.as_ref()).map(|artifacts| artifacts.provider.name),
+            provider: profile
+                .artifacts
+                .as_ref()
+                .map(|artifacts| artifacts.provider.name),
             ..ExtensionInputs::default()
         };
         if catalog.is_some() {
             let build = || {
-                (forecaster
+                forecaster
                     .image_lookup
-                    .get_or_init(|| build_image_lookup(profile)))
-                .as_ref()
+                    .get_or_init(|| build_image_lookup(profile))
+                    .as_ref()
             };
             extension.images = forecaster.shared_lookup.or_else(build);
             extension.profile = profile.terms();

@@ -95,7 +95,9 @@ impl<'a> ProfileEdits<'a> {
 
     /// Whether any version of an image is edited, which can change the plan of any window.
     pub(super) fn affects_image(&self, name: &str) -> bool {
-        (self.images.iter()).any(|image| image.eq_ignore_ascii_case(name))
+        self.images
+            .iter()
+            .any(|image| image.eq_ignore_ascii_case(name))
     }
 
     /// Whether the edits can change the admission or the images of a Shoot with these versions.
@@ -127,7 +129,9 @@ impl<'a> ProfileEdits<'a> {
     fn affects_settings(&self, shoot: &Shoot<'_>) -> bool {
         let types = shoot.workers.iter().flat_map(|worker| {
             let volumes = worker.volume.iter().chain(worker.data_volumes.iter());
-            (volumes.filter_map(|volume| *volume.volume_type)).chain([*worker.machine_type])
+            volumes
+                .filter_map(|volume| *volume.volume_type)
+                .chain([*worker.machine_type])
         });
         self.is_global
             || types
@@ -185,7 +189,8 @@ impl<'a> ProfileEdits<'a> {
     fn compare_versions(&mut self, image: &'a str, lists: Revisions<Cursor<'a>>) {
         for (version, entries) in find_edited_entries(lists, "version") {
             let is_rescheduled = match (&entries.old[..], &entries.new[..]) {
-                (&[old], &[new]) => (list_edited_fields(Revisions::new(old, new)).into_iter())
+                (&[old], &[new]) => list_edited_fields(Revisions::new(old, new))
+                    .into_iter()
                     .all(|name| matches!(name, "classification" | "expirationDate")),
                 _ => false,
             };
@@ -234,7 +239,10 @@ fn is_equal(old: Cursor<'_>, new: Cursor<'_>) -> bool {
         (NodeValue::Sequence, NodeValue::Sequence) => {
             let (before, after) = (old_tree.items(old_node), new_tree.items(new_node));
             before.len() == after.len()
-                && (before.iter().zip(after)).all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
+                && before
+                    .iter()
+                    .zip(after)
+                    .all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
         }
         (NodeValue::Mapping, NodeValue::Mapping) => {
             let (before, after) = (old_tree.entries(old_node), new_tree.entries(new_node));

@@ -32,7 +32,9 @@ impl<'a> PoolComparison<'_, 'a> {
         steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) -> Vec<(Option<Time>, Harm<'a>)> {
         let (previous, pool) = (self.previous, self.pool);
-        let mut harms: Vec<_> = (self.compare_current_image().into_iter())
+        let mut harms: Vec<_> = self
+            .compare_current_image()
+            .into_iter()
             .map(|harm| (None, harm))
             .collect();
         // A pool's images after the first are the targets of its updates, in order.
@@ -181,7 +183,12 @@ impl<'a> PoolComparison<'_, 'a> {
         image: &SelectedImage<'a>,
     ) -> Option<Harm<'a>> {
         let fields = image.fields()?;
-        if (self.old.images.get(self.previous)?.iter()).any(|known| known.fields() == Some(fields))
+        if self
+            .old
+            .images
+            .get(self.previous)?
+            .iter()
+            .any(|known| known.fields() == Some(fields))
         {
             return None;
         }
@@ -190,7 +197,11 @@ impl<'a> PoolComparison<'_, 'a> {
             .iter()
             .find_map(|(_, reference)| find_named_architecture(reference));
         let architecture = named.or_else(|| {
-            let other = (self.forecasters.new.list_architectures(fields).into_iter())
+            let other = self
+                .forecasters
+                .new
+                .list_architectures(fields)
+                .into_iter()
                 .find(|name| *name != own)?;
             // An image that was in use for this architecture alone is wrong for the other one.
             let known = self.forecasters.old.list_architectures(fields);

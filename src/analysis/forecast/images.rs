@@ -57,7 +57,8 @@ impl<'a> Forecaster<'_, 'a> {
                 artifact: self.find_artifact(pool, version, region),
             })
         };
-        (self.selections).get_or_compute((version, names, pool.demand), select)
+        self.selections
+            .get_or_compute((version, names, pool.demand), select)
     }
 
     fn select_flavors(
@@ -92,12 +93,14 @@ impl<'a> Forecaster<'_, 'a> {
     /// Whether `machineCapabilities` defines a value.
     pub(super) fn defines_value(&self, capability: &str, value: &str) -> bool {
         let definitions = self.profile.profile.machine_capabilities.iter();
-        (definitions.filter(|definition| *definition.name == capability)).any(|definition| {
-            definition
-                .values
-                .iter()
-                .any(|defined| defined.value == value)
-        })
+        definitions
+            .filter(|definition| *definition.name == capability)
+            .any(|definition| {
+                definition
+                    .values
+                    .iter()
+                    .any(|defined| defined.value == value)
+            })
     }
 
     fn find_artifact(
@@ -129,7 +132,8 @@ impl<'a> Forecaster<'_, 'a> {
                 self.catalog.matcher.vocabulary(),
             );
             let images = artifacts.config.images.iter();
-            (images.flat_map(|image| image.versions.iter()))
+            images
+                .flat_map(|image| image.versions.iter())
                 .flat_map(|version| architectures::list_uses(names, vocabulary, version))
                 .collect()
         });

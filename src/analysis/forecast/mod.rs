@@ -170,7 +170,8 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         let mut images = vec![Vec::new(); cluster.pools.len()];
         for ((index, pool), selected) in cluster.pools.iter().enumerate().zip(&mut images) {
             let Some(image) = pool.image else { continue };
-            let targets = (windows.iter())
+            let targets = windows
+                .iter()
                 .filter_map(|window| UpdateStep::find(window, Component::Image(index))?.target());
             let select = |version| self.select_image(pool, (image.name, version), *shoot.region);
             selected.extend(std::iter::once(image.version).chain(targets).map(select));

@@ -81,7 +81,9 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             self.new.cluster.pools.get(index)?.name,
         );
         let in_place = old.get(index).is_some_and(|pool| pool.name == name);
-        (in_place.then_some(index)).or_else(|| old.iter().position(|pool| pool.name == name))
+        in_place
+            .then_some(index)
+            .or_else(|| old.iter().position(|pool| pool.name == name))
     }
 
     pub(super) fn find_previous(&self, component: Component) -> Option<Component> {
@@ -104,7 +106,9 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             Some(None) => return false,
             previous => previous.flatten(),
         };
-        !(known.iter()).any(|known| known.pool == pool && known.cause.is_like(&rejection.cause))
+        !known
+            .iter()
+            .any(|known| known.pool == pool && known.cause.is_like(&rejection.cause))
     }
 
     fn compare_admission(&mut self) {
@@ -159,8 +163,10 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             return;
         };
         let (time, mut moves) = (window.simulated.at, Vec::new());
-        let mut failed_before =
-            (old.windows.iter()).any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
+        let mut failed_before = old
+            .windows
+            .iter()
+            .any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
         for component in Component::list(&new.cluster) {
             if let Some(step) =
                 UpdateStep::find(window, component).filter(|step| step.target().is_some())
@@ -176,7 +182,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             new.blockers.contains(rejection) && self.is_new(rejection, &old.blockers)
         };
         let lacks_target = |update: &VersionMove<'a>| {
-            (window.rejections.iter()).any(|rejection| {
+            window.rejections.iter().any(|rejection| {
                 matches!(rejection.cause, RejectionCause::NoArtifact((_, version), _) if update.to == Some(version))
                     && rejection.pool == update.component.pool()
             })
@@ -271,7 +277,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 .checked_sub(1)
                 .and_then(|previous| new.get(previous))
                 && let Some(target) = step.target().filter(|_| is_consecutive(first, step))
-                && !(old.windows(2)).any(|pair| {
+                && !old.windows(2).any(|pair| {
                     is_consecutive(pair[0], pair[1]) && pair[1].reached_minor() == minor
                 })
                 && !earlier().any(|known| known.fails())

@@ -102,9 +102,13 @@ impl VersionTransition {
         let is_relevant =
             |current| is_failing || !self.is_expiration || current == Some(self.version);
         match self.image {
-            None => (std::iter::once(&plan.kubernetes).chain(&plan.workers_kubernetes))
+            None => std::iter::once(&plan.kubernetes)
+                .chain(&plan.workers_kubernetes)
                 .any(|step| is_relevant(step.current)),
-            Some(_) => (plan.images.iter().flatten())
+            Some(_) => plan
+                .images
+                .iter()
+                .flatten()
                 .any(|step| step.image == self.image && is_relevant(step.current)),
         }
     }
@@ -190,7 +194,11 @@ impl<'a> Forecaster<'_, 'a> {
         check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
     ) -> Arc<[ForecastWindow<'a>]> {
         match schedule.first() {
-            Some(first) if (schedule.iter()).any(|window| !check(&window.simulated).is_empty()) => {
+            Some(first)
+                if schedule
+                    .iter()
+                    .any(|window| !check(&window.simulated).is_empty()) =>
+            {
                 self.chain_windows(first.simulated.cluster.clone(), check)
             }
             _ => schedule,

@@ -75,7 +75,10 @@ impl<'a> PoolIndex<'a> {
         });
         for (pool, worker) in cluster.pools.iter().zip(stored.workers.iter()) {
             let pair @ (machine_type, image, version) = machine_and_image(pool);
-            if (changed.as_ref()).is_some_and(|changed| changed.get(pool.name) != Some(&pair)) {
+            if changed
+                .as_ref()
+                .is_some_and(|changed| changed.get(pool.name) != Some(&pair))
+            {
                 continue;
             }
             let user = AffectedPool {
@@ -139,7 +142,10 @@ impl<'a> PoolIndex<'a> {
             }
             (ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck, _)
             | (ImpactKind::Changed, Some(Kind::MachineType | Kind::VolumeType | Kind::Setting)) => {
-                let key = (change.entry.as_ref()).map(|entry| (entry.list, entry.of, &*entry.name));
+                let key = change
+                    .entry
+                    .as_ref()
+                    .map(|entry| (entry.list, entry.of, &*entry.name));
                 let users = key.and_then(|key| self.entries.get(&key));
                 users.cloned().unwrap_or_default()
             }
@@ -280,6 +286,8 @@ fn loses_assumed_version<'a>(
 
 /// The machine type, image and image version of a pool.
 fn machine_and_image<'a>(pool: &MaintainedPool<'a>) -> (&'a str, &'a str, &'a str) {
-    let (image, version) = (pool.image).map_or(("", ""), |image| (image.name, image.version));
+    let (image, version) = pool
+        .image
+        .map_or(("", ""), |image| (image.name, image.version));
     (pool.machine_type, image, version)
 }

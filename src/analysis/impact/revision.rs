@@ -194,7 +194,9 @@ pub(super) fn select_flavor(
     let (matcher, version) = (revision.matcher, &revision.matcher.versions()[version]);
     let compatibility = matcher.answer(&matcher.machines()[machine], version);
     let (selected, tied) = compatibility.selected.parts();
-    let flavors: Vec<_> = (selected.iter().chain(tied))
+    let flavors: Vec<_> = selected
+        .iter()
+        .chain(tied)
         .filter_map(|index| version.version.capability_flavors.get(*index))
         .map(|flavor| sort_capabilities(&flavor.capabilities))
         .collect();

@@ -53,7 +53,9 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
         }
         Harm::WindowRejected(updates, rejections) => {
             let update = updates.first().copied().map(describe_update);
-            let cause = (rejections.first()).map(|rejection| describe_rejection(&rejection.cause));
+            let cause = rejections
+                .first()
+                .map(|rejection| describe_rejection(&rejection.cause));
             let [update, cause] = [update, cause].map(Option::unwrap_or_default);
             format!("maintenance will fail to update {update}: {cause}")
         }
@@ -234,7 +236,9 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
             // A missing provider image is the fault, whichever other update it holds up.
             let (faults, obstacles): (Vec<_>, Vec<_>) =
                 causes.partition(|cause| matches!(cause, RejectionCause::NoArtifact(..)));
-            (faults.into_iter().filter_map(rejected))
+            faults
+                .into_iter()
+                .filter_map(rejected)
                 .chain(updates.iter().flat_map(|update| versions(update, false)))
                 .chain(obstacles.into_iter().filter_map(rejected))
                 .collect()

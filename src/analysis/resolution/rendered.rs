@@ -252,7 +252,10 @@ fn merge_provider_config(
     };
     // Without a webhook for NamespacedCloudProfiles nothing is merged.
     if item.raw().field("providerConfig").is_none()
-        || (parent.provided.as_ref()).is_some_and(|extension| !extension.provider.sees_children())
+        || parent
+            .provided
+            .as_ref()
+            .is_some_and(|extension| !extension.provider.sees_children())
     {
         let unchanged = parent.item.document.tree.to_json(inherited);
         return (ProviderConfigMerge::Parents, Some(unchanged));
@@ -276,7 +279,10 @@ fn merge_provider_config(
     let mut versions = Vec::new();
     for image in own.config.images.iter() {
         for version in image.versions.iter().map(|entry| *entry.version) {
-            let is_override = (parents.config.images.iter())
+            let is_override = parents
+                .config
+                .images
+                .iter()
                 .filter(|inherited| *inherited.name == *image.name)
                 .flat_map(|inherited| inherited.versions.iter())
                 .any(|entry| *entry.version == version);

@@ -22,7 +22,8 @@ impl SourceMap<'_> {
             |file, span| list_words(self.sources.get(file).slice(span)).any(|word| word == name);
         let edits = self.files.edits(manifest)?;
         let mut removals = edits.iter().filter(|edit| edit.new.is_none());
-        let edit = (removals.clone())
+        let edit = removals
+            .clone()
             .find(|edit| edit.old.is_some_and(|extent| mentions(old, extent.whole)))
             .or_else(|| {
                 removals.find(|edit| edit.parent.is_some_and(|span| mentions(manifest, span)))

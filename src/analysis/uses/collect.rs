@@ -355,7 +355,9 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 !full.images.get(&index).is_some_and(is_same)
                     && in_use::may_run_image(worker, (image, name), lists)
             }),
-            EntryKind::MachineImage => (shoot.workers.iter())
+            EntryKind::MachineImage => shoot
+                .workers
+                .iter()
                 .any(|worker| worker.image.is_none_or(|image| image.name.is_empty())),
             EntryKind::MachineType | EntryKind::VolumeType => false,
         };
@@ -499,8 +501,10 @@ fn record_overrides<'a>(
     }));
     for image in child.spec.machine_images.iter() {
         let version_key = |version| EntryKey::for_image_version(*image.name, version);
-        let adds =
-            (image.versions.iter()).any(|entry| !parent.lists(version_key(*entry.version())));
+        let adds = image
+            .versions
+            .iter()
+            .any(|entry| !parent.lists(version_key(*entry.version())));
         let relation = if adds {
             OverrideKind::Extends
         } else {

@@ -104,7 +104,9 @@ pub fn cloud_profile_conflicts<'a>(
 ) -> Vec<UsageConflict<'a>> {
     let change = EntryChanges::new(old, new, !new.machine_capabilities.is_empty());
     let mut conflicts = Vec::new();
-    let children: Vec<Child<'a>> = (uses.children.iter())
+    let children: Vec<Child<'a>> = uses
+        .children
+        .iter()
         .filter(|item| !item.object.meta.is_deleted())
         .filter_map(|item| Some((*item, as_namespaced(item)?)))
         .collect();
@@ -426,7 +428,9 @@ impl<'a> EntryChanges<'a> {
                 let Some(used) = worker.image else { continue };
                 let written = used.version.unwrap_or_default();
                 let removed = match full.and_then(|full| full.images.get(&position)) {
-                    Some((image, version)) => (self.versions.iter())
+                    Some((image, version)) => self
+                        .versions
+                        .iter()
                         .find(|(key, _)| **key == (image.as_str(), version.as_str())),
                     None => self.versions.get_key_value(&(*used.name, written)),
                 };
@@ -468,7 +472,9 @@ fn find_capability_conflicts<'a>(
     let removed = removed_values(old, new);
     // The API server runs this check only if a child uses a capability other than `architecture`.
     let is_checked = |(item, child): &Child<'a>| {
-        !(item.release()).has(Behavior::RemovableArchitectureCapability)
+        !item
+            .release()
+            .has(Behavior::RemovableArchitectureCapability)
             || written_capabilities(child).any(|entry| *entry.name != ARCHITECTURE)
     };
     if removed.is_empty() || !children.iter().any(is_checked) {
@@ -500,7 +506,10 @@ fn index_versions<'p, 'a>(
     VersionIndex<'p, 'a, &'a str>,
     VersionIndex<'p, 'a, (&'a str, &'a str)>,
 ) {
-    let kubernetes = (profile.kubernetes_versions.iter()).map(|entry| (*entry.version, entry));
+    let kubernetes = profile
+        .kubernetes_versions
+        .iter()
+        .map(|entry| (*entry.version, entry));
     let images = profile.machine_images.iter().flat_map(|image| {
         let versions = image.versions.iter();
         versions.map(|entry| ((*image.name, *entry.version()), &entry.expirable))
@@ -559,7 +568,8 @@ fn written_capabilities<'a>(
     let (images, types) = (&child.spec.machine_images, &child.spec.machine_types);
     let versions = images.iter().flat_map(|image| image.versions.iter());
     let flavors = versions.flat_map(|version| version.capability_flavors.iter());
-    (flavors.flat_map(|flavor| &flavor.capabilities))
+    flavors
+        .flat_map(|flavor| &flavor.capabilities)
         .chain(types.iter().flat_map(|entry| entry.capabilities.iter()))
 }
 

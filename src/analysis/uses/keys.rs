@@ -30,18 +30,26 @@ impl<'a> EntryKey<'a> {
 
 /// The keys of all entries in a profile.
 pub(super) fn profile_keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = EntryKey<'a>> {
-    let kubernetes = (spec.kubernetes_versions.iter())
+    let kubernetes = spec
+        .kubernetes_versions
+        .iter()
         .map(|entry| EntryKey::named(EntryKind::KubernetesVersion, *entry.version));
-    let images = (spec.machine_images.iter())
+    let images = spec
+        .machine_images
+        .iter()
         .map(|image| EntryKey::named(EntryKind::MachineImage, *image.name));
     let versions = spec.machine_images.iter().flat_map(|image| {
         let versions = image.versions.iter();
         versions.map(|entry| EntryKey::for_image_version(*image.name, *entry.version()))
     });
-    let machine_types = (spec.machine_types.iter())
+    let machine_types = spec
+        .machine_types
+        .iter()
         .map(|entry| EntryKey::named(EntryKind::MachineType, *entry.name));
-    let volume_types =
-        (spec.volume_types.iter()).map(|entry| EntryKey::named(EntryKind::VolumeType, *entry.name));
+    let volume_types = spec
+        .volume_types
+        .iter()
+        .map(|entry| EntryKey::named(EntryKind::VolumeType, *entry.name));
     kubernetes
         .chain(images)
         .chain(versions)

@@ -39,7 +39,12 @@ impl<'a> UpdateConflicts<'a> {
         };
         let (input, context): (&'a Landscape<'a>, &'a Landscape<'a>) =
             (snapshot.input, snapshot.context);
-        if !(input.items.iter().chain(&context.items)).any(may_have_conflicts) {
+        if !input
+            .items
+            .iter()
+            .chain(&context.items)
+            .any(may_have_conflicts)
+        {
             return Self::default();
         }
         let before = Snapshot::new(

@@ -513,7 +513,9 @@ fn lint_cloud_profile<'a>(
             worker::add_to(&mut core);
             core
         });
-        let extended = (core.as_ref()).map(|core| Vocabulary::new(&core.machine_capabilities));
+        let extended = core
+            .as_ref()
+            .map(|core| Vocabulary::new(&core.machine_capabilities));
         let view = ProfileView {
             profile: core.as_ref().unwrap_or(&profile),
             vocabulary: extended.as_ref().unwrap_or(vocabulary),

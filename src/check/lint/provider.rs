@@ -45,7 +45,10 @@ fn cleared_flavor_lists(
     mutated: &CloudProfile<'_>,
 ) -> BTreeSet<FieldPath> {
     let mut emptied = BTreeSet::new();
-    let images = (written.machine_images.iter()).zip(mutated.machine_images.iter());
+    let images = written
+        .machine_images
+        .iter()
+        .zip(mutated.machine_images.iter());
     for (image_index, (before, after)) in images.enumerate() {
         let versions = before.versions.iter().zip(after.versions.iter());
         for (index, (before, after)) in versions.enumerate() {

@@ -174,7 +174,7 @@ pub(super) fn lint_shoot<'a>(
         .map(|(index, _)| index)
         .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
     let mut extension = ExtensionInputs {
-        provider: (settings.provider_rules).of(*written.provider.provider_type),
+        provider: settings.provider_rules.of(*written.provider.provider_type),
         ..ExtensionInputs::default()
     };
     if !item.object.meta.is_deleted() {

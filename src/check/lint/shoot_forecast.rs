@@ -26,7 +26,9 @@ pub(super) fn add_forecast_warnings<'a>(
     else {
         return;
     };
-    let is_forced = (planned.plan.outcomes())
+    let is_forced = planned
+        .plan
+        .outcomes()
         .any(|outcome| outcome.moves().is_some_and(|update| update.cause.forces()));
     let (item, shoot, now) = (view.item, &view.judged.shoot, view.settings.now);
     if !is_rejected && !is_forced {
@@ -37,7 +39,10 @@ pub(super) fn add_forecast_warnings<'a>(
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
     };
-    let mut own = (findings.iter().rev()).take_while(|finding| finding.subject == *item.subject());
+    let mut own = findings
+        .iter()
+        .rev()
+        .take_while(|finding| finding.subject == *item.subject());
     if !item.source.has_stored_shoots() && own.any(is_reported) {
         return;
     }

@@ -104,7 +104,8 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     }
 
     // The wrong extension's errors would only distract from a wrong provider type.
-    let has_wrong_type = (admitted.faults())
+    let has_wrong_type = admitted
+        .faults()
         .any(|error| matches!(error.reason, ShootErrorReason::ProviderType { .. }));
     let validation_request = ValidationRequest {
         new: ShootRevision {
@@ -112,11 +113,13 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
             defaulted: &admitted.shoot,
             unknown: new.unknown,
         },
-        old: (replaced.zip(admitted.old.as_ref())).map(|(old, defaulted)| ShootRevision {
-            manifest: old.manifest,
-            defaulted: &defaulted.shoot,
-            unknown: old.unknown,
-        }),
+        old: replaced
+            .zip(admitted.old.as_ref())
+            .map(|(old, defaulted)| ShootRevision {
+                manifest: old.manifest,
+                defaulted: &defaulted.shoot,
+                unknown: old.unknown,
+            }),
         is_create: request.is_create && replaced.is_none(),
         is_stored: matches!(request.previous, PreviousShoot::Identical),
         provider: extension.provider.filter(|_| !has_wrong_type),
@@ -169,8 +172,12 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
 
 /// Drops the admission errors that static validation already reports.
 fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>) {
-    let reported: BTreeSet<_> = (admitted.statics.iter())
+    let reported: BTreeSet<_> = admitted
+        .statics
+        .iter()
         .map(|error| (error.path.clone(), error.error))
         .collect();
-    (admitted.admission).retain(|error| !reported.contains(&(error.path.clone(), error.error)));
+    admitted
+        .admission
+        .retain(|error| !reported.contains(&(error.path.clone(), error.error)));
 }

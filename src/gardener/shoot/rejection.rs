@@ -199,12 +199,16 @@ fn list_causes<'a>(
     let value = error.value;
     let machine_name = worker.map_or("", |worker| *worker.machine_type);
     let machine_type = TypeName::Machine(machine_name);
-    let image = (worker.and_then(|worker| worker.image)).map_or(("", ""), |image| {
-        (*image.name, image.version.unwrap_or_default())
-    });
+    let image = worker
+        .and_then(|worker| worker.image)
+        .map_or(("", ""), |image| {
+            (*image.name, image.version.unwrap_or_default())
+        });
     let in_zones = |name, zones: &[(&'a str, _)]| -> Vec<_> {
         let zones = zones.iter();
-        (zones.map(|(zone, _)| Cause::UnavailableInZone(name, zone))).collect()
+        zones
+            .map(|(zone, _)| Cause::UnavailableInZone(name, zone))
+            .collect()
     };
     vec![match &error.reason {
         Reason::NoArtifact { refused: false, .. } => return Vec::new(),

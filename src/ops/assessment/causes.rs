@@ -123,7 +123,8 @@ impl<'a> CauseFinder<'a> {
                 | ImpactCause::ChangedStrategy
                 | ImpactCause::ChangedConditions,
             ) => None,
-            _ => (entries.iter())
+            _ => entries
+                .iter()
                 .find_map(|entry| self.edits.get(entry).copied())
                 .or_else(|| self.only_edit(|edit| may_change_target(edit, entries))),
         }

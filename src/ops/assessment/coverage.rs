@@ -141,7 +141,7 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
             };
             Some((kind, name_subject(&question.subject)))
         }
-        ItemContent::Risk(risk) => (risk.pools.is_empty()).then(|| {
+        ItemContent::Risk(risk) => risk.pools.is_empty().then(|| {
             (
                 CoverageGap::NoShoots,
                 name_subject(risk.object.item.subject()),

@@ -171,7 +171,10 @@ impl EditKey {
                 RiskCause::Edit(Box::new(key.as_removal(edit.is_removed()).unwrap_or(key)))
             }
             None => RiskCause::Unlisted(
-                (first.changes.first()).and_then(|change| change.causes.first().copied()),
+                first
+                    .changes
+                    .first()
+                    .and_then(|change| change.causes.first().copied()),
                 first.risk.entries.first().map(EntryName::new),
             ),
         };

@@ -145,8 +145,10 @@ impl<'a> Assessment<'a> {
             risks: risk_index::RiskIndex::default(),
             rejected_removals: HashMap::new(),
         };
-        assessment.summary.lacks_shoots =
-            (comparison.coverage.as_ref()).is_some_and(|coverage| coverage.shoots == 0);
+        assessment.summary.lacks_shoots = comparison
+            .coverage
+            .as_ref()
+            .is_some_and(|coverage| coverage.shoots == 0);
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
         assessment.add_findings(Category::Unknown, unknown.cloned());
@@ -236,7 +238,10 @@ impl<'a> Assessment<'a> {
 
     fn add_objects(&mut self) {
         let diff = &self.comparison.diff;
-        let reported: BTreeSet<_> = (diff.refused.iter().chain(&diff.unchecked))
+        let reported: BTreeSet<_> = diff
+            .refused
+            .iter()
+            .chain(&diff.unchecked)
             .map(|finding| (&*finding.subject, finding.field.to_string()))
             .collect();
         let rejected: BTreeSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();

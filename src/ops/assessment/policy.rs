@@ -83,7 +83,9 @@ impl<'p> LandscapePolicy<'p> {
     pub(super) fn decide(self, risk: Risk, pools: &[AffectedPool<'_>]) -> RiskDecision<'p> {
         let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
         if risk.kind == RiskKind::ForcedUpgrade
-            && (risk.date).is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
+            && risk
+                .date
+                .is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
         {
             return RiskDecision::HasNotice;
         }

@@ -257,7 +257,9 @@ pub(super) fn find_orphan_questions<'a>(
             || exit.denies_risk(risk.kind).is_some()
             || policy.decide(risk.risk(), &risk.pools) == RiskDecision::Unaccepted
     };
-    (comparison.details.iter())
+    comparison
+        .details
+        .iter()
         .filter_map(|details| details.orphan_risks.as_ref())
         .filter(|(risks, _)| risks.iter().any(is_unaccepted))
         .map(|(_, question)| question)
@@ -329,7 +331,10 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
 }
 
 fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
-    (change.entry.as_ref()).is_some_and(|entry| entries.contains(&entry))
+    change
+        .entry
+        .as_ref()
+        .is_some_and(|entry| entries.contains(&entry))
 }
 
 /// Returns each pool once, ordered by name.

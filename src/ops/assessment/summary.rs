@@ -80,7 +80,10 @@ pub(crate) struct Summary {
 
 impl Summary {
     pub(super) fn new(diff: &Diff<'_>, exit: ExitPolicy<'_>) -> Self {
-        let is_unpaired = (diff.open.iter()).any(|open| matches!(open.why, OpenReason::Pairing(_)));
+        let is_unpaired = diff
+            .open
+            .iter()
+            .any(|open| matches!(open.why, OpenReason::Pairing(_)));
         let objects = || diff.objects.iter();
         Self {
             is_unusable: matches!(exit, ExitPolicy::Report { is_complete, .. }
@@ -96,7 +99,10 @@ impl Summary {
                 || objects().any(ChangedObject::is_removed_in_use),
             rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
             side_effect: diff.notes.iter().filter_map(find_side_effect).min(),
-            needs_order: (diff.notes.iter()).any(|note| note.rule == apply_order::RULE.name),
+            needs_order: diff
+                .notes
+                .iter()
+                .any(|note| note.rule == apply_order::RULE.name),
             changed_objects: objects()
                 .filter(|object| object.state != ChangeState::Same)
                 .count(),

@@ -92,7 +92,10 @@ impl LintComparison {
                 && !sent.contains(&object_name(error))
         };
         let is_unchanged_shoot = |error: &Finding| is_shoot(error) && is_unchanged(error);
-        let files = (self.errors.iter().filter(|error| is_unchanged_shoot(error)))
+        let files = self
+            .errors
+            .iter()
+            .filter(|error| is_unchanged_shoot(error))
             .map(|error| error.place.file);
         let (files, others) = split_files(request, &files.collect());
         let mut on_update = HashSet::new();

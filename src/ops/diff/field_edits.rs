@@ -284,7 +284,11 @@ impl FieldFinder {
             return;
         }
         let count = self.fields.len();
-        let are = |kind| (values.iter()).all(|value| value.value() == kind || !value.is_set());
+        let are = |kind| {
+            values
+                .iter()
+                .all(|value| value.value() == kind || !value.is_set())
+        };
         if are(NodeValue::Mapping) {
             // The header of an added or removed extension config is no setting of its own.
             let has_header = old.is_set() != new.is_set() && path.ends_with("Config");

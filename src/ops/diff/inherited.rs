@@ -52,7 +52,8 @@ pub(super) fn merge_into_parents<'m, 'p>(
     let key =
         |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
     objects.stable_sort_by(|(a, _), (b, _)| {
-        (key(a).cmp(&key(b)))
+        key(a)
+            .cmp(&key(b))
             .then_with(|| compare_names(a.item, b.item))
             .then_with(|| a.item.source.place().cmp(b.item.source.place()))
     });
@@ -117,7 +118,9 @@ pub(super) fn child_entries<'a>(item: &'a DecodedObject<'a>) -> ChildEntries<'a>
         for image in child.spec.machine_images.iter() {
             entries.images.insert(*image.name);
             let versions = image.versions.iter();
-            (entries.versions).extend(versions.map(|version| (*image.name, *version.version())));
+            entries
+                .versions
+                .extend(versions.map(|version| (*image.name, *version.version())));
         }
     }
     entries

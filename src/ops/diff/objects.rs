@@ -112,7 +112,9 @@ pub(super) fn pair_objects<'a>(
 
 /// The objects that the change removes, including those that are not selected.
 pub(super) fn removed_objects<'a>(pairs: &[ObjectPair<'a>]) -> BTreeSet<ObjectId<'a>> {
-    let removed = (pairs.iter()).filter(|pair| pair.state == ChangeState::Removed);
+    let removed = pairs
+        .iter()
+        .filter(|pair| pair.state == ChangeState::Removed);
     let ids = removed.filter_map(|pair| Some(pair.old?.object_id()));
     ids.collect()
 }
@@ -222,7 +224,9 @@ impl<'a> ComparedRevisions<'a> {
         let is_removed = |pair: &ObjectPair<'_>| {
             matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
         };
-        let before = (pairs.iter().any(is_removed))
+        let before = pairs
+            .iter()
+            .any(is_removed)
             .then(|| OldReferences::new(self.snapshots.old.uses_as_written(), pairs));
         let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
@@ -330,9 +334,14 @@ impl<'a> ComparedRevisions<'a> {
         let updates_shoot = |pair: &ObjectPair<'_>| {
             pair.is_selected
                 && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
-                && (pair.new).is_some_and(|item| item.object.kind == ObjectKind::Shoot)
+                && pair
+                    .new
+                    .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         };
-        (pairs.iter().any(updates_shoot)).then(|| self.snapshots.as_ref().map(Snapshot::referred))
+        pairs
+            .iter()
+            .any(updates_shoot)
+            .then(|| self.snapshots.as_ref().map(Snapshot::referred))
     }
 
     pub(crate) fn compare<'m>(
@@ -407,7 +416,11 @@ fn compare_object<'m>(
         add_field_edits(&mut details, Revisions::new(before, after), None);
     }
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
-        let pools = (job.referrers.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
+        let pools = job
+            .referrers
+            .shoots
+            .iter()
+            .map(|shoot| AffectedPool::whole(shoot));
         let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
         details.changes.push(removal);
     }
@@ -442,7 +455,10 @@ fn find_orphan_risks<'m>(
     let risks = impact::profile_changes(old, new, &job.edits, &job.orphans, now).risks;
     let pools = risks.iter().flat_map(|risk| &risk.pools);
     let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
-    let shoots: Vec<_> = (job.orphans.iter().map(|shoot| shoot.new))
+    let shoots: Vec<_> = job
+        .orphans
+        .iter()
+        .map(|shoot| shoot.new)
         .filter(|shoot| at_risk.contains(&shoot.name_at()))
         .collect();
     (!shoots.is_empty()).then(|| (risks, OpenQuestion::missing_profiles(job.item, &shoots)))

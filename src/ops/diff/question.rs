@@ -87,7 +87,9 @@ impl OpenQuestion {
     /// Whether all affected objects are in the same file.
     #[must_use]
     pub fn is_in_one_file(&self) -> bool {
-        (self.places.windows(2)).all(|pair| pair[0].file == pair[1].file)
+        self.places
+            .windows(2)
+            .all(|pair| pair[0].file == pair[1].file)
     }
 }
 

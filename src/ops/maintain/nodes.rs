@@ -25,7 +25,9 @@ pub(super) fn list_node_actions(
         return Vec::new();
     };
     // A pool without its own Kubernetes version follows the control plane.
-    let pinned: HashSet<&str> = (window.versions.iter())
+    let pinned: HashSet<&str> = window
+        .versions
+        .iter()
         .filter(|other| version.pool.is_none() && other.what == VersionComponent::Kubernetes)
         .filter_map(|other| other.pool)
         .collect();

@@ -55,8 +55,10 @@ impl<'v> FleetSimulator<'v> {
             ),
             windows: Memo::new(),
         };
-        let forecasts =
-            (self.profiles.entry(profile.usable.item.object_id())).or_insert_with(prepare);
+        let forecasts = self
+            .profiles
+            .entry(profile.usable.item.object_id())
+            .or_insert_with(prepare);
         let subject = ForecastSubject { item, shoot };
         let windows = forecasts.windows.get_or_compute(equivalence_key(item), || {
             select_windows(&forecasts.forecaster, subject, options)

@@ -15,7 +15,10 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    for by_file in (outcome.findings).chunk_by(|a, b| a.place.file == b.place.file) {
+    for by_file in outcome
+        .findings
+        .chunk_by(|a, b| a.place.file == b.place.file)
+    {
         let name = options.relative_path(sources.get(by_file[0].place.file).name());
         let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
         writeln!(out, "::group::{}", escape_message(&title))?;

@@ -40,7 +40,10 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let fingerprints = compute_fingerprints(outcome, sources, options);
-    let issues = (outcome.findings.iter().zip(fingerprints))
+    let issues = outcome
+        .findings
+        .iter()
+        .zip(fingerprints)
         .map(|(finding, fingerprint)| build_issue(finding, fingerprint, sources, options));
     json::write(&issues.collect::<Vec<_>>(), out)
 }

@@ -94,7 +94,9 @@ fn build_notes<'f>(
         notes.paragraph(2, StyledText::prose(&line));
     }
     let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
-    let consequences = (own.iter()).map(|finding| describe_consequence(finding, sources));
+    let consequences = own
+        .iter()
+        .map(|finding| describe_consequence(finding, sources));
     for line in consequences.chain(describe_inheritance(&inherited)) {
         notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
     }
@@ -111,7 +113,11 @@ fn write_summary(
         return Ok(());
     }
     let line = summary(&outcome.summary);
-    let worst = (outcome.findings.iter().map(|finding| finding.severity)).max();
+    let worst = outcome
+        .findings
+        .iter()
+        .map(|finding| finding.severity)
+        .max();
     let style = worst
         .map_or(TextStyle::new(Color::Green), TextStyle::for_severity)
         .bold();

@@ -199,8 +199,14 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let findings = (outcome.findings.iter()).map(|finding| json_finding(finding, sources));
-    let skipped = (outcome.skipped.iter()).map(|skipped| json_skipped(skipped, sources));
+    let findings = outcome
+        .findings
+        .iter()
+        .map(|finding| json_finding(finding, sources));
+    let skipped = outcome
+        .skipped
+        .iter()
+        .map(|skipped| json_skipped(skipped, sources));
     let report = Report {
         schema_version: SCHEMA_VERSION,
         summary: outcome.summary,

@@ -81,7 +81,10 @@ fn provenance_comments(
     let merged = &rendered.together.merged;
     let sources = &merged.sources;
     let has_date = |version: &ExpirableVersion<'_>| version.expiration_date.is_set();
-    let dates: Vec<bool> = (merged.profile.kubernetes_versions.iter())
+    let dates: Vec<bool> = merged
+        .profile
+        .kubernetes_versions
+        .iter()
         .map(has_date)
         .collect();
     let path = below(&root, &["kubernetes", "versions"]);
@@ -90,11 +93,18 @@ fn provenance_comments(
     annotate_list(&path, &sources.machine_types, &[], "architecture", &mut out);
     let path = below(&root, &["volumeTypes"]);
     annotate_list(&path, &sources.volume_types, &[], "", &mut out);
-    let images = (merged.profile.machine_images.iter()).zip(&sources.machine_images);
+    let images = merged
+        .profile
+        .machine_images
+        .iter()
+        .zip(&sources.machine_images);
     for (index, (image, entry)) in images.enumerate() {
         let mut image_path = below(&root, &["machineImages"]);
         image_path.push(AnnotationStep::Item(index));
-        let dates = (image.versions.iter()).map(|version| has_date(&version.expirable));
+        let dates = image
+            .versions
+            .iter()
+            .map(|version| has_date(&version.expirable));
         let dates: Vec<bool> = dates.collect();
         let path = below(&image_path, &["versions"]);
         annotate_list(&path, &entry.versions, &dates, "architectures", &mut out);
@@ -109,7 +119,12 @@ fn provenance_comments(
         };
         annotate(&["caBundle"], text);
     }
-    if (rendered.together.uniform.max_nodes_total).is_some_and(|limit| limit > 0) {
+    if rendered
+        .together
+        .uniform
+        .max_nodes_total
+        .is_some_and(|limit| limit > 0)
+    {
         annotate(&["limits", "maxNodesTotal"], "child");
     }
     if let ProviderConfigMerge::Merged { .. } = rendered.provider_part {

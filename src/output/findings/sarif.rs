@@ -244,7 +244,10 @@ pub(super) fn write(
     let mut line_hashes = HashMap::new();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
-    let findings = (outcome.findings.iter()).zip(compute_fingerprints(outcome, sources, options));
+    let findings = outcome
+        .findings
+        .iter()
+        .zip(compute_fingerprints(outcome, sources, options));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
@@ -378,12 +381,16 @@ fn build_result<'a>(
             region: convert_span(source, place.span),
         }
     };
-    let related = (finding.related.iter().enumerate()).map(|(id, label)| SarifLocation {
-        id: Some(id),
-        physical_location: locate(label.place),
-        logical_locations: Vec::new(),
-        message: Some(label.text.clone().into()),
-    });
+    let related = finding
+        .related
+        .iter()
+        .enumerate()
+        .map(|(id, label)| SarifLocation {
+            id: Some(id),
+            physical_location: locate(label.place),
+            logical_locations: Vec::new(),
+            message: Some(label.text.clone().into()),
+        });
     SarifResult {
         rule_id: finding.rule,
         rule_index: index.get(finding.rule).copied(),

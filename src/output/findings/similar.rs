@@ -70,7 +70,11 @@ impl SimilarFindings<'_> {
     /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
     /// because the first finding's help may not apply to the others.
     pub(crate) fn summary_lines(&self, sources: &Sources) -> Vec<String> {
-        let helps = group_by_key((self.others.iter()).map(|&other| (other.help.as_deref(), other)));
+        let helps = group_by_key(
+            self.others
+                .iter()
+                .map(|&other| (other.help.as_deref(), other)),
+        );
         let first_help = self.first.help.as_deref();
         let has_few_helps =
             helps.iter().filter(|(help, _)| *help != first_help).count() <= MAX_HELP_TEXTS;

@@ -238,7 +238,9 @@ impl<'a> Workspace<'a> {
             !config.stored.is_empty()
                 || paths.any(|path| landscape.stored.iter().any(|own| own.value == path.value))
         };
-        let remaining: Vec<_> = (loaded.iter().zip(self.landscapes))
+        let remaining: Vec<_> = loaded
+            .iter()
+            .zip(self.landscapes)
             .map(|(manifests, other)| RemainingLandscape {
                 manifests,
                 is_same_garden: shares_export(other),

@@ -70,7 +70,8 @@ pub(crate) fn shoot_changes<'a>(
     };
     let admitted = admit_shoot(&written, request);
     let after = &admitted.shoot;
-    let rejected: BTreeSet<&str> = (admitted.faults())
+    let rejected: BTreeSet<&str> = admitted
+        .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| Some(*after.workers.get(fault.worker?)?.name))
         .collect();
@@ -227,7 +228,11 @@ impl<'a> ShootComparison<'_, 'a> {
         self.compare_field(
             ImpactEntryKind::Profile,
             shoots.map(format_reference),
-            manifests.map(|shoot| (shoot.profile()).map_or(shoot.at, |profile| profile.name.span)),
+            manifests.map(|shoot| {
+                shoot
+                    .profile()
+                    .map_or(shoot.at, |profile| profile.name.span)
+            }),
         );
         self.compare_field(
             ImpactEntryKind::KubernetesVersion,
@@ -255,7 +260,9 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Compares the minimum node count, if the profile has a node limit.
     fn compare_node_count(&mut self) {
-        let limits = (self.revisions).map(|revision| *revision.profile?.spec().max_nodes_total);
+        let limits = self
+            .revisions
+            .map(|revision| *revision.profile?.spec().max_nodes_total);
         let counts = self.shoots.map(minimum_node_count);
         if !counts.is_changed() || limits == Revisions::both(None) {
             return;
@@ -316,7 +323,9 @@ impl<'a> ShootComparison<'_, 'a> {
         profiles.any(|profile| {
             let machine = profile.offer.machine(*worker.machine_type);
             let storage = machine.and_then(|index| profile.machine_type(index).storage.as_ref());
-            let volume = (worker.volume_type()).and_then(|name| profile.offer.volume_type(*name));
+            let volume = worker
+                .volume_type()
+                .and_then(|name| profile.offer.volume_type(*name));
             storage.is_some_and(|storage| storage.min_size.is_some())
                 || volume.is_some_and(|volume| volume.min_size.is_some())
         })
@@ -331,7 +340,9 @@ impl<'a> ShootComparison<'_, 'a> {
             let zones: Vec<_> = worker.zones.iter().map(|zone| zone.value).collect();
             non_empty(&zones.join(", "))
         });
-        let is_sized = (workers.iter()).any(|worker| self.has_minimum_volume_size(worker));
+        let is_sized = workers
+            .iter()
+            .any(|worker| self.has_minimum_volume_size(worker));
         let sizes =
             workers.map(|worker| non_empty(*worker.volume.as_ref().filter(|_| is_sized)?.size));
         let machine_types = workers.map(|worker| non_empty(*worker.machine_type));

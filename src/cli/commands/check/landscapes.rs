@@ -62,7 +62,9 @@ impl LandscapeCheck<'_> {
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
-        let all: Vec<_> = (landscapes.iter().zip(&definitions))
+        let all: Vec<_> = landscapes
+            .iter()
+            .zip(&definitions)
             .map(|(loaded, definitions)| LandscapeDefinitions {
                 name: loaded.landscape().unwrap_or_default(),
                 definitions,

@@ -102,7 +102,11 @@ fn build_candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate
 fn complete_topics() -> Vec<CompletionCandidate> {
     let mut topics = complete_selectors();
     topics.push(build_candidate("risks", "All risks"));
-    topics.extend((RiskKind::ALL.iter()).map(|kind| build_candidate(kind.code(), kind.summary())));
+    topics.extend(
+        RiskKind::ALL
+            .iter()
+            .map(|kind| build_candidate(kind.code(), kind.summary())),
+    );
     topics
 }
 

@@ -84,7 +84,9 @@ pub(crate) fn plan_cleanup(
     }
     let pools = field("spec.provider.workers").list(|pool| follow_path(pool, POOL_GATES));
     for (index, (gates, worker)) in pools.iter().zip(updated.workers.iter()).enumerate() {
-        let own_minor = (worker.kubernetes_version()).and_then(|version| parse_minor(*version));
+        let own_minor = worker
+            .kubernetes_version()
+            .and_then(|version| parse_minor(*version));
         for name in list_unavailable_gates(*gates, own_minor.unwrap_or(minor)) {
             let pool = FieldPath::from("spec.provider.workers").index(index);
             edits.push((pool.join(&POOL_GATES.into()).field(name), None));

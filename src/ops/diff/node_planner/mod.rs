@@ -55,7 +55,8 @@ impl<'a> NodePlan<'a> {
         let shoots: HashMap<_, _> = shoots
             .map(|shoot| (shoot.item.object_id(), shoot))
             .collect();
-        let profiles: HashSet<_> = (self.pools())
+        let profiles: HashSet<_> = self
+            .pools()
             .filter(|pool| pool.is_caused_by_profile())
             .filter_map(|pool| Some(pool.shoot.changed_profile?.object_id()))
             .collect();

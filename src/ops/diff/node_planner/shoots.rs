@@ -266,7 +266,8 @@ impl<'a> ShootRevision<'a> {
     }
 
     fn profile_settings(self) -> Option<ProfileNodeSettings<'a>> {
-        (self.profile).map(|profile| node_settings(profile.item, profile.parent))
+        self.profile
+            .map(|profile| node_settings(profile.item, profile.parent))
     }
 
     fn state(self, shoot: &Shoot<'a>) -> ShootState<'a> {

@@ -53,7 +53,8 @@ pub(super) fn find_open_questions<'a>(
             questions.push(OpenQuestion::missing_profiles(item, &orphans));
         }
         if after.has_shoots(item) {
-            let users = (old_uses.as_ref())
+            let users = old_uses
+                .as_ref()
                 .and_then(|uses| find_removed_users(pair, &removed, uses, revisions));
             questions.extend(users.map(|users| question(OpenReason::RemovedUsers, users)));
         } else {
@@ -74,12 +75,18 @@ pub(super) fn find_open_questions<'a>(
     questions.extend(find_duplicate_shoots(&changed, revisions));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
-        let candidates =
-            (tie.users.first().into_iter()).flat_map(|user| index.candidates_with_same_name(user));
+        let candidates = tie
+            .users
+            .first()
+            .into_iter()
+            .flat_map(|user| index.candidates_with_same_name(user));
         let is_profile_changed = candidates
             .filter_map(|position| items.get(position))
             .any(is_changed);
-        let users = (tie.users.iter()).filter(|user| is_profile_changed || is_changed(user));
+        let users = tie
+            .users
+            .iter()
+            .filter(|user| is_profile_changed || is_changed(user));
         let users: Vec<Place> = users.map(|user| user.name_at()).collect();
         if users.is_empty() {
             continue;
@@ -116,8 +123,12 @@ fn find_duplicate_shoots<'a>(
         let item = *by_key.get(&other.key())?;
         let is_beside = item.source.is_beside(other.source);
         // Pairing already reports the copies that share a directory and are both compared.
-        let is_paired =
-            is_beside && (revisions.new.files().iter()).any(|file| file.file == other.file);
+        let is_paired = is_beside
+            && revisions
+                .new
+                .files()
+                .iter()
+                .any(|file| file.file == other.file);
         let is_duplicate = (is_one_landscape || is_beside && other.source.was_searched())
             && item.file != other.file
             && !is_paired

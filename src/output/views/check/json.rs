@@ -105,7 +105,9 @@ impl CheckReport {
             coverage: CoverageJson::new(&self.summary),
             base: &self.base,
             rendered: self.rendered.as_deref(),
-            findings: (self.findings.iter())
+            findings: self
+                .findings
+                .iter()
                 .map(|finding| finding.json(sources))
                 .collect(),
             landscapes: &self.landscapes,

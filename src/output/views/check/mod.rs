@@ -98,7 +98,8 @@ impl CheckReport {
         self.findings
             .extend(diff::list_findings(assessment, sources));
         self.summary.merge(&assessment.summary);
-        let comparison = (self.has_json)
+        let comparison = self
+            .has_json
             .then(|| serde_json::to_value(DiffReport::new(assessment, sources).without_findings()));
         self.landscapes.push(json::LandscapeJson {
             name: name.map(str::to_owned),

@@ -125,7 +125,9 @@ fn hide_secrets(key: &str, value: &mut Value) {
         }
         Value::Array(items) => items.iter_mut().for_each(|item| hide_secrets(key, item)),
         Value::Object(fields) => {
-            (fields.iter_mut()).for_each(|(key, item)| hide_secrets(key, item));
+            fields
+                .iter_mut()
+                .for_each(|(key, item)| hide_secrets(key, item));
         }
         _ => {}
     }

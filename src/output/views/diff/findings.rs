@@ -173,7 +173,9 @@ pub(crate) fn build_annotations(
         ..LintOutcome::default()
     };
     outcome.findings.stable_sort_by_key(|finding| finding.place);
-    outcome.files = (outcome.findings.iter())
+    outcome.files = outcome
+        .findings
+        .iter()
         .map(|finding| finding.place.file)
         .collect();
     outcome.files.dedup();

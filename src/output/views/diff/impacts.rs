@@ -165,7 +165,9 @@ impl<'a> ChangeDescription<'a> {
             return format!("automatic updates: {}", self.values());
         }
         let components = ["Kubernetes version", "machine images"].into_iter();
-        let changes = (components.zip(before).zip(after))
+        let changes = components
+            .zip(before)
+            .zip(after)
             .filter(|((_, before), after)| before != after)
             .map(|((component, _), after)| match after {
                 true => format!("{component}: off → on"),
@@ -456,13 +458,16 @@ impl<'a> ChangeDescription<'a> {
     /// Returns `boot [uefi, bios] → boot [bios, uefi]`, omitting the unchanged capabilities.
     fn capability_difference(&self) -> String {
         let [before, after] = [&self.change.before, &self.change.after].map(|value| match value {
-            Some(ChangeValue::Capabilities(definitions)) => (definitions.iter())
+            Some(ChangeValue::Capabilities(definitions)) => definitions
+                .iter()
                 .map(|(name, values)| format!("{name} [{}]", values.join(", ")))
                 .collect(),
             other => other.iter().map(ToString::to_string).collect::<Vec<_>>(),
         });
         let describe = |side: &[String], other: &[String]| {
-            let changed: Vec<_> = (side.iter().enumerate())
+            let changed: Vec<_> = side
+                .iter()
+                .enumerate()
                 .filter(|(index, entry)| side.len() != other.len() || other[*index] != **entry)
                 .map(|(_, entry)| entry.as_str())
                 .collect();
@@ -473,7 +478,10 @@ impl<'a> ChangeDescription<'a> {
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
     fn labelled_machine_types(&self) -> String {
-        let names: Vec<_> = (self.change.machine_types.iter())
+        let names: Vec<_> = self
+            .change
+            .machine_types
+            .iter()
             .map(|name| messages::quoted(name))
             .collect();
         let list = name_list(&names, "machine type", self.expand);

@@ -475,7 +475,8 @@ fn convert_object<'v>(
         compared_with: object.other.map(name_with_file),
         in_use: object.lost.all().map(|item| name_with_file(item)).collect(),
         not_judged: &object.not_judged,
-        unanalyzed: (unanalyzed.iter())
+        unanalyzed: unanalyzed
+            .iter()
             .map(|field| {
                 let Revisions {
                     old: before,
@@ -489,7 +490,10 @@ fn convert_object<'v>(
                 }
             })
             .collect(),
-        impacts: (object.impacts.iter().zip(risks))
+        impacts: object
+            .impacts
+            .iter()
+            .zip(risks)
             .map(|(item, risk)| convert_impact(item, risk, sources))
             .collect(),
     }

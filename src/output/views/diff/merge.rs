@@ -42,7 +42,9 @@ pub(crate) fn merge_entries(
 /// `entries` is not empty.
 fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEntry {
     let heading = describe_scope(&entries, landscapes);
-    let spans_landscapes = (entries.iter()).any(|entry| entry.landscape != entries[0].landscape);
+    let spans_landscapes = entries
+        .iter()
+        .any(|entry| entry.landscape != entries[0].landscape);
     for entry in &mut entries {
         for similar in &mut entry.similar {
             similar.object = describe_scope(std::slice::from_ref(similar), landscapes);

@@ -36,7 +36,9 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
             count_users("object"),
         ),
         OpenReason::MissingProfiles(profiles) => {
-            let profiles = (profiles.iter()).map(|name| format!("NamespacedCloudProfile {name}"));
+            let profiles = profiles
+                .iter()
+                .map(|name| format!("NamespacedCloudProfile {name}"));
             format!(
                 "{subject} ({places}): {} ({users}) may be affected through a profile that \
                  is not in the input. Pass {} with --with",
@@ -209,7 +211,9 @@ pub(super) fn list_shoots<'a>(
     sources: &Sources,
 ) -> Vec<(String, Vec<&'a str>)> {
     let duplicates = messages::names_in_several_files(
-        (pools.iter()).map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
+        pools
+            .iter()
+            .map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
     );
     let shoots = messages::group_by_key(pools.iter().map(|pool| (pool.at, pool)));
     let shoots = shoots.into_iter().map(|(place, pools)| {

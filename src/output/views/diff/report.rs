@@ -76,7 +76,10 @@ impl ChangeReport {
             timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
             entries: merge_entries(entries, &assessment.summary.timeline, &[], expand),
             summary: summary::format_totals(assessment),
-            coverage: (assessment.comparison.coverage.iter())
+            coverage: assessment
+                .comparison
+                .coverage
+                .iter()
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
                 .map(|coverage| format!("Considered {coverage}"))
                 .collect(),
@@ -170,20 +173,24 @@ fn is_about_repository(finding: &Finding) -> bool {
 impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
-        let findings = (self.assessment.items.iter()).filter_map(|item| match &item.content {
-            ItemContent::Finding(finding) => {
-                // The findings of different profiles are merged later, if they have the same cause.
-                let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
-                let profile = (!is_shoot).then(|| finding.subject.qualified());
-                Some(((item.category, profile), &**finding))
-            }
-            _ => None,
-        });
+        let findings = self
+            .assessment
+            .items
+            .iter()
+            .filter_map(|item| match &item.content {
+                ItemContent::Finding(finding) => {
+                    // The findings of different profiles are merged later, if they have the same cause.
+                    let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
+                    let profile = (!is_shoot).then(|| finding.subject.qualified());
+                    Some(((item.category, profile), &**finding))
+                }
+                _ => None,
+            });
         let mut entries = Vec::new();
         for ((category, _), findings) in group_by_key(findings) {
             let describe = |finding| self.finding_entry(category, finding);
             let (unrendered, findings): (Vec<_>, Vec<_>) =
-                (findings.into_iter()).partition(|finding| {
+                findings.into_iter().partition(|finding| {
                     finding.rule == UNRENDERED_EDIT && finding.help.is_some() && !self.expand
                 });
             let by_help = unrendered

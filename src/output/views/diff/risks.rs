@@ -34,12 +34,16 @@ enum GroupKey<'a> {
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
-    let risks = (context.assessment.items.iter()).filter_map(|item| match &item.content {
-        ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
-            Some(((item.category, risk.cause), (risk, item.fails)))
-        }
-        _ => None,
-    });
+    let risks = context
+        .assessment
+        .items
+        .iter()
+        .filter_map(|item| match &item.content {
+            ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
+                Some(((item.category, risk.cause), (risk, item.fails)))
+            }
+            _ => None,
+        });
     let causes = group_by_key(risks)
         .into_iter()
         .map(|((category, cause), risks)| {
@@ -125,7 +129,9 @@ fn describe_risks<'a>(
     } else if !object.is_shoot() {
         entry.add_affected(&pools, context.sources, context.expand);
     } else {
-        let names: Vec<_> = (pools.iter().map(|pool| pool.pool))
+        let names: Vec<_> = pools
+            .iter()
+            .map(|pool| pool.pool)
             .filter(|name| !name.is_empty())
             .collect();
         let list = name_list(&names, "pool", context.expand);

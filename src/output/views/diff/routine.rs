@@ -119,7 +119,11 @@ fn keeps_provider_images(object: ComparedObject<'_>, change: &Change<'_>) -> boo
     change.kind() == ImpactKind::Flavor
         && !change.pools.is_empty()
         && object.profiles.is_some_and(are_known)
-        && (object.details.changes.iter()).all(|other| other.moves().is_empty())
+        && object
+            .details
+            .changes
+            .iter()
+            .all(|other| other.moves().is_empty())
 }
 
 /// Describes one change, or several siblings.
@@ -172,7 +176,8 @@ pub(super) fn describe_changes<'a>(
     }
     if !object.is_shoot() && !object.is_removed_in_use() {
         let risks = &context.assessment.risks;
-        let lists: Vec<Vec<_>> = (changes.iter())
+        let lists: Vec<Vec<_>> = changes
+            .iter()
             .map(|change| {
                 let is_listed = |pool: &_| {
                     category != Category::Routine || risks.is_routine(object, change, pool)

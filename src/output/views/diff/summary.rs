@@ -109,7 +109,10 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
             false => "; no new risks to the Shoots in the input",
         };
     }
-    if (objects.iter()).any(|object| object.item.object.kind == ObjectKind::Shoot) {
+    if objects
+        .iter()
+        .any(|object| object.item.object.kind == ObjectKind::Shoot)
+    {
         headline += ". Checks that need cluster access were skipped";
     }
     headline
@@ -208,11 +211,14 @@ impl AffectedCounts {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let details = assessment.comparison.details.iter();
         let changes = details.flat_map(|details| &details.changes);
-        let at_risk = (assessment.items.iter()).flat_map(|item| match &item.content {
-            ItemContent::Risk(risk) => risk.pools.as_slice(),
-            ItemContent::NodeRisk(risk) => &risk.pools,
-            _ => &[],
-        });
+        let at_risk = assessment
+            .items
+            .iter()
+            .flat_map(|item| match &item.content {
+                ItemContent::Risk(risk) => risk.pools.as_slice(),
+                ItemContent::NodeRisk(risk) => &risk.pools,
+                _ => &[],
+            });
         let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
         for pool in changes.flat_map(|change| &change.pools).chain(at_risk) {
             shoots.insert(pool.at);

@@ -190,7 +190,10 @@ fn write_candidates(
     out: &mut Document,
 ) {
     let matcher = view.matcher;
-    if (bastion.machine).is_none_or(|machine| machine.by != BastionChoiceReason::Name) {
+    if bastion
+        .machine
+        .is_none_or(|machine| machine.by != BastionChoiceReason::Name)
+    {
         out.blank();
         out.paragraph(0, "Candidate machine types:");
         let exclusions = machine_exclusions(matcher.machines(), &bastion.wanted);

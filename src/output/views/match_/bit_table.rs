@@ -70,7 +70,10 @@ pub(super) fn write(
             write_line(out, INDENT, &bits);
         }
         let step = |column: &BitColumn<'_>| {
-            (selection.steps.iter()).position(|step| step.bit == column.bit)
+            selection
+                .steps
+                .iter()
+                .position(|step| step.bit == column.bit)
         };
         if block.iter().any(|column| step(column).is_some()) {
             let steps = line("step", &|column| {

@@ -236,7 +236,12 @@ fn exclusion_reason(
 }
 
 fn write_hint(view: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
-    if (view.answers.machines.iter()).any(|group| !group.images.is_empty()) {
+    if view
+        .answers
+        .machines
+        .iter()
+        .any(|group| !group.images.is_empty())
+    {
         out.remark(|out| {
             out.blank();
             let text = format!("Add {flag} or --explain to see why.");

@@ -296,7 +296,10 @@ pub(super) fn describe_default(
         }
     };
     let (matcher, machine) = (view.matcher, group.machines[0]);
-    let state = (version.version.expirable).classification_at(view.answers.now);
+    let state = version
+        .version
+        .expirable
+        .classification_at(view.answers.now);
     let (status, caveat) =
         if state == Classification::Expired || state == Classification::Unavailable {
             let caveat = format!(", which is {state}, so the API server rejects it");

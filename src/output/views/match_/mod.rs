@@ -90,7 +90,10 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
 
     /// Returns the number of requested images.
     fn image_count(&self) -> usize {
-        (self.answers.machines.first()).map_or(0, |group| group.images.len())
+        self.answers
+            .machines
+            .first()
+            .map_or(0, |group| group.images.len())
     }
 
     /// Returns the name of the image at an index in the profile.

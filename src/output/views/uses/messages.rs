@@ -180,7 +180,8 @@ pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> Stri
 
 /// Lists the NamespacedCloudProfiles, such as `garden-x/a (adjusts)`.
 pub(super) fn list_children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
-    let mut overrides: Vec<_> = (users.iter())
+    let mut overrides: Vec<_> = users
+        .iter()
         .filter_map(|user| match user.how {
             UsageKind::Child(relation) => Some((user.item, relation.code())),
             UsageKind::Shoot { .. } => None,

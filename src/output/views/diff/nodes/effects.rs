@@ -206,7 +206,9 @@ pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
     } = change.sizes();
     let removed = change.removed_nodes();
     if removed.maximum == 0 {
-        let added: u64 = (change.zones.iter())
+        let added: u64 = change
+            .zones
+            .iter()
             .map(|zone| {
                 let minimum = zone.after.unwrap_or_default().minimum;
                 minimum.saturating_sub(zone.before.unwrap_or_default().maximum)

@@ -117,10 +117,10 @@ fn describe_pool<'a>(
     let text = format!("pool {}: {predicate}", pool.change.name);
     NodeEntry {
         // The name of a deleted pool is only in the old revision, which cannot be annotated.
-        place: (causes
+        place: causes
             .first()
-            .filter(|_| pool.change.action != NodeAction::Delete))
-        .map_or(pool.shoot.place, |cause| cause.place),
+            .filter(|_| pool.change.action != NodeAction::Delete)
+            .map_or(pool.shoot.place, |cause| cause.place),
         entry: ReportEntry {
             marker,
             details: list_causes(context, causes.into_iter().map(|cause| (cause, pool))),
