@@ -103,7 +103,7 @@ impl Transfer<'_> {
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
                 Some(result) if failed.is_empty() => {
-                    (*texts, rendered, limit) = (trial, result, usize::MAX)
+                    (*texts, rendered, limit) = (trial, result, usize::MAX);
                 }
                 _ => failed
                     .into_iter()

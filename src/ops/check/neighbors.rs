@@ -289,11 +289,7 @@ fn describe_edit(
                 .any(|text| has_placeholder(object.cursor(), text))
     };
     let fields = worst.old.map(|old| object.list_effective_edits(old));
-    let fields: Vec<_> = fields
-        .iter()
-        .flatten()
-        .map(|path| quoted(path).to_string())
-        .collect();
+    let fields: Vec<_> = fields.iter().flatten().map(|path| quoted(path)).collect();
     let mut gap = None;
     let (category, code, message) = match worst.edit {
         NeighborEdit::Removed => (

@@ -50,9 +50,9 @@ impl SettingChange {
             .filter(|_| path.is_element())
             .and_then(|item| *item.field("name").optional_string());
         let addons = shoot.field("spec").field("addons");
+        let addons_path = FieldPath::from("spec.addons");
         let is_uninstalled = |(key, _): &(&str, &str)| {
-            *path == FieldPath::from("spec.addons")
-                && *addons.field(key).field("enabled").boolean() == Some(true)
+            *path == addons_path && *addons.field(key).field("enabled").boolean() == Some(true)
         };
         Self {
             field: path.to_string(),

@@ -11,6 +11,7 @@ use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::change::resized_machine_type::{self, UsedMachineType};
 use crate::check::rules::provider::no_artifact;
+use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::ops::assessment::{Assessment, ItemContent, Slip};
 use crate::ops::diff::Comparison;
@@ -87,7 +88,7 @@ pub(super) fn find_empty_regions(
         {
             continue;
         }
-        let mappings = entries().flat_map(|entry| entry.mappings());
+        let mappings = entries().flat_map(ProviderVersion::mappings);
         let mapped: HashSet<_> = mappings.map(|mapping| *mapping.name).collect();
         added.retain(|(_, region)| !mapped.is_empty() && !mapped.contains(*region.name));
         let reported = assessment
