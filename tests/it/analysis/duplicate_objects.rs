@@ -373,7 +373,8 @@ fn the_last_shoot_and_child_win() {
 #[test]
 fn an_invalid_duplicate_makes_the_result_unknown() {
     let whole = PROFILE.to_owned();
-    let faulty = PROFILE.replace("spec:", "spec:\n  typ: x");
+    // Any other unknown field is accepted if the base has it.
+    let faulty = PROFILE.replace("spec:", "spec:\n  volumeTypez: []");
     let numbered = PROFILE.replace("memory: 8Gi", "memory: [8Gi]");
     let broken = PROFILE.replace("type: example", "type: [example");
     let templated = PROFILE.replace("type: example", "type: '{{ .type }}'");
@@ -421,10 +422,6 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                 let ran = dir.run(line);
                 let output = format!("{}{}", ran.stdout, ran.stderr);
                 let is_reported = match line[0] {
-                    // An unknown field that the base has does not make the base unreadable.
-                    "diff" if odd == &faulty && line[1] == "x.yaml" => {
-                        ran.stdout.contains("change/removed-in-use")
-                    }
                     "diff" => {
                         ran.stdout.contains("Could not be checked")
                             || output.contains("cannot be read")

@@ -201,6 +201,7 @@ fn shoots(provider: &str) -> String {
         };
         text += &crate::common::shoot::with_provider_config(SHOOT, provider, "north-a")
             .replace("NAME", &format!("shoot-{n}"))
+            .replace("vpc-1", &format!("vpc-{n}"))
             .replace("PROFILE", &format!("{{kind: {kind}, name: {name}}}"))
             .replace("TYPE", provider)
             .replace("MACHINE", machine);

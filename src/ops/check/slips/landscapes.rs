@@ -2,8 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{LandscapeSlips, images, promotion};
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::{FileId, Place, Sources, Span};
@@ -33,60 +32,16 @@ pub(super) struct LandscapeProfile<'a> {
     pub new: ProfileManifest<'a>,
     /// `None` if the change adds the profile.
     pub old: Option<ProfileManifest<'a>>,
-    is_edited: bool,
-}
-
-/// Returns the slips of each landscape. `order` is the configured promotion order.
-pub(crate) fn compare_landscapes(
-    landscapes: &[LandscapeFiles<'_>],
-    order: &[&str],
-) -> Vec<LandscapeSlips> {
-    let mut slips = Vec::new();
-    slips.resize_with(landscapes.len(), LandscapeSlips::default);
-    if landscapes.len() < 2 && order.is_empty()
-        || landscapes
-            .iter()
-            .all(|one| one.list_profile_files(one.new, one.old).is_empty())
-    {
-        return slips;
-    }
-    let parsed: Vec<_> = landscapes
-        .iter()
-        .map(|one| {
-            let parse =
-                |inputs, except| parse_files(one.sources, &one.list_profile_files(inputs, except));
-            (parse(one.old, one.new), parse(one.new, &[]))
-        })
-        .collect();
-    let decoded: Vec<_> = parsed
-        .iter()
-        .map(|(old, new)| (Landscape::new(old), Landscape::new(new)))
-        .collect();
-    let profiles: Vec<_> = landscapes
-        .iter()
-        .zip(&decoded)
-        .map(|(files, (old, new))| files.pair_revisions(old, new))
-        .collect();
-    let loaded: Vec<_> = landscapes.iter().map(|one| one.name).collect();
-    for (index, (own, slips)) in profiles.iter().zip(&mut slips).enumerate() {
-        for profile in own.iter().filter(|profile| profile.is_edited) {
-            let others = profiles.iter().enumerate();
-            let others: Vec<_> = others
-                .filter(|(position, _)| *position != index)
-                .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
-                .collect();
-            slips
-                .warnings
-                .extend(images::compare_images(profile, &others));
-            promotion::check_promotions(profile, &others, order, &loaded, slips);
-        }
-    }
-    slips
+    pub is_edited: bool,
 }
 
 impl<'a> LandscapeFiles<'a> {
     /// The manifests among `inputs` that may have a CloudProfile. This saves parsing the Shoots.
-    fn list_profile_files(&self, inputs: &[InputFile], except: &[InputFile]) -> Vec<InputFile> {
+    pub(super) fn list_profile_files(
+        &self,
+        inputs: &[InputFile],
+        except: &[InputFile],
+    ) -> Vec<InputFile> {
         let except: HashSet<FileId> = except.iter().map(|input| input.file).collect();
         let is_wanted = |input: &&InputFile| {
             let source = self.sources.get(input.file);
@@ -98,7 +53,7 @@ impl<'a> LandscapeFiles<'a> {
     }
 
     /// `old` has only the files that the change edits or removes.
-    fn pair_revisions(
+    pub(super) fn pair_revisions(
         &self,
         old: &'a Landscape<'a>,
         new: &'a Landscape<'a>,
@@ -144,7 +99,7 @@ impl<'a> ProfileManifest<'a> {
 impl LandscapeProfile<'_> {
     /// The profile of the same type and name. The name may differ if both landscapes have only one
     /// profile of the type.
-    fn find_counterpart(&self, siblings: &[Self], candidates: &[Self]) -> Option<Self> {
+    pub(super) fn find_counterpart(&self, siblings: &[Self], candidates: &[Self]) -> Option<Self> {
         let has_type =
             |other: &&Self| *other.new.spec.provider_type == *self.new.spec.provider_type;
         let candidates: Vec<_> = candidates.iter().filter(has_type).copied().collect();

@@ -1,6 +1,7 @@
 //! Finds the likely mistakes in a profile change that the API server accepts, and that only the base
 //! or another landscape reveals.
 
+mod comparison;
 mod images;
 mod landscapes;
 mod profiles;
@@ -17,7 +18,8 @@ use crate::check::rules::{FindingBuilder, Rule};
 use crate::check::suppress::{SuppressionIndex, set_anchors};
 use crate::ops::assessment::{Assessment, Category, ItemContent, SkippedStage, Slip};
 
-pub(crate) use landscapes::{LandscapeFiles, compare_landscapes};
+pub(crate) use comparison::compare_landscapes;
+pub(crate) use landscapes::LandscapeFiles;
 
 /// A warning, and what the first line of the report says about it.
 struct SlipFinding {

@@ -1,4 +1,4 @@
-//! The fields of the extensions' configurations, read from `schemas.json` and `addons/schemas.json`.
+//! The fields of the extensions' configurations, read from `schemas.json` here and in `addons`.
 //!
 //! A file maps each extension to its Go types, in the notation of `testdata/schema.json`.
 

@@ -1,0 +1,53 @@
+//! Compares each edited CloudProfile with its counterparts in the other landscapes.
+
+use super::landscapes::LandscapeFiles;
+use super::{LandscapeSlips, images, promotion};
+use crate::analysis::landscape::{Landscape, parse_files};
+
+/// Returns the slips of each landscape. `order` is the configured promotion order.
+pub(crate) fn compare_landscapes(
+    landscapes: &[LandscapeFiles<'_>],
+    order: &[&str],
+) -> Vec<LandscapeSlips> {
+    let mut slips = Vec::new();
+    slips.resize_with(landscapes.len(), LandscapeSlips::default);
+    if landscapes.len() < 2 && order.is_empty()
+        || landscapes
+            .iter()
+            .all(|one| one.list_profile_files(one.new, one.old).is_empty())
+    {
+        return slips;
+    }
+    let parsed: Vec<_> = landscapes
+        .iter()
+        .map(|one| {
+            let parse =
+                |inputs, except| parse_files(one.sources, &one.list_profile_files(inputs, except));
+            (parse(one.old, one.new), parse(one.new, &[]))
+        })
+        .collect();
+    let decoded: Vec<_> = parsed
+        .iter()
+        .map(|(old, new)| (Landscape::new(old), Landscape::new(new)))
+        .collect();
+    let profiles: Vec<_> = landscapes
+        .iter()
+        .zip(&decoded)
+        .map(|(files, (old, new))| files.pair_revisions(old, new))
+        .collect();
+    let loaded: Vec<_> = landscapes.iter().map(|one| one.name).collect();
+    for (index, (own, slips)) in profiles.iter().zip(&mut slips).enumerate() {
+        for profile in own.iter().filter(|profile| profile.is_edited) {
+            let others = profiles.iter().enumerate();
+            let others: Vec<_> = others
+                .filter(|(position, _)| *position != index)
+                .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
+                .collect();
+            slips
+                .warnings
+                .extend(images::compare_images(profile, &others));
+            promotion::check_promotions(profile, &others, order, &loaded, slips);
+        }
+    }
+    slips
+}
