@@ -43,6 +43,7 @@ pub(in crate::cli) enum SourceEditError {
         manifest: String,
         field: String,
         location: String,
+        is_missing_from_template: bool,
     },
     /// The edit also changes something else.
     SideEffect {
@@ -81,6 +82,16 @@ impl fmt::Display for SourceEditError {
                 manifest,
                 field,
                 location,
+                is_missing_from_template: true,
+            } => write!(
+                f,
+                "the template of {manifest} does not render {field}; add it at {location}"
+            ),
+            Self::Untraceable {
+                manifest,
+                field,
+                location,
+                ..
             } => write!(
                 f,
                 "cannot change {field} of {manifest} through its source files; edit {location} by hand"
@@ -276,6 +287,7 @@ impl FileEdits {
             },
             manifest,
             field: change.path,
+            is_missing_from_template: change.is_missing_from_template,
         })?;
         let text = |texts: &FileTexts, file| {
             let text = texts.get(&file).map(String::as_str);

@@ -45,6 +45,7 @@ pub(super) fn run(
 ) -> FixResult {
     let mut result = fix_applied(&loaded.sources, outcome, job);
     move_to_source_files(loaded, &mut result, job, io);
+    warn_about_anchored_versions(&result, job, io);
     let unsafe_count = if job.with_unsafe {
         0
     } else {
@@ -66,6 +67,29 @@ pub(super) fn run(
     };
     record_counts(&mut result, unsafe_count);
     result
+}
+
+/// Explains the drift that remains in plain manifests although it has a fix.
+fn warn_about_anchored_versions(result: &FixResult, job: FixJob<'_>, io: &mut Io<'_>) {
+    let findings = result.outcome.findings.iter();
+    for finding in findings.filter(|finding| is_drift(finding)) {
+        let (place, fix) = (finding.place, finding.fix.as_ref());
+        let source = result.sources.get(place.file);
+        if fix.is_some_and(|fix| fix.safe || job.with_unsafe)
+            && job.files.contains(&place.file)
+            && source.rendered_from().is_none()
+            && source.text().contains('&')
+        {
+            io.complain(&format!(
+                "warning: cannot fix {} of Shoot {}: a YAML anchor shares a version in this \
+                 file; write out its aliases, or edit {}:{} by hand",
+                finding.field,
+                finding.subject.qualified(),
+                source.name(),
+                source.position(place.span.start).line
+            ));
+        }
+    }
 }
 
 fn record_counts(result: &mut FixResult, unsafe_count: usize) {
@@ -128,7 +152,13 @@ fn print_transfer_warnings(
         .failures
         .iter()
         .filter_map(|failure| failure.side_effect.as_ref());
-    if effects.any(|effect| effect.landscape.is_some()) {
+    let mut failures = transferred.failures.iter();
+    if failures.any(|failure| failure.is_shared_version) {
+        io.print_detail(
+            "help: give the Shoot or pool its own version: add a patch to its overlay, or set the \
+             version in its values file",
+        );
+    } else if effects.any(|effect| effect.landscape.is_some()) {
         io.print_detail(
             "help: if the shared source is a manifest, such as a Kustomize base, run \
              `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand",

@@ -45,6 +45,8 @@ pub(super) struct UnfixedField {
     /// Its most likely origin.
     location: String,
     pub side_effect: Option<SideEffect>,
+    /// Whether it is a running version whose source other Shoots or pools share.
+    pub is_shared_version: bool,
 }
 
 /// An unwanted change.
@@ -103,6 +105,8 @@ pub(super) fn transfer_fixes(
         current: RenderedLandscape::default(),
         others: Vec::new(),
         random: HashSet::new(),
+        applied: Vec::new(),
+        overridden: Vec::new(),
     };
     editor.render_baseline()?;
     let mut values = Vec::new();
@@ -114,8 +118,7 @@ pub(super) fn transfer_fixes(
                 .map(|path| PendingValue { manifest, path }),
         );
     }
-    let mut failures = BTreeMap::new();
-    editor.replace_values(&values, &mut failures);
+    let mut failures = editor.replace_all_values(values)?;
     for manifest in manifests {
         // Its other fixes may rely on the version that could not be written.
         if !failures.contains_key(&manifest.file)
@@ -138,6 +141,14 @@ pub(super) fn transfer_fixes(
 struct PendingValue<'a> {
     manifest: &'a FixedManifest<'a>,
     path: String,
+}
+
+/// A value that got an override, because its origin was shared.
+struct OverriddenValue {
+    manifest: FileId,
+    path: String,
+    /// The edit of its origin that was rejected.
+    replacement: SourceEdit,
 }
 
 /// Why an edit is not kept.
@@ -163,6 +174,9 @@ struct SourceEditor<'a, 'io> {
     others: Vec<(Option<String>, RenderedLandscape)>,
     /// The manifests that differ in every run, because a chart generates passwords or certificates.
     random: HashSet<String>,
+    /// The edits of single values that were kept.
+    applied: Vec<SourceEdit>,
+    overridden: Vec<OverriddenValue>,
 }
 
 impl<'a> SourceEditor<'a, '_> {
@@ -286,6 +300,7 @@ impl<'a> SourceEditor<'a, '_> {
         }
         self.check_other_landscapes(&texts)?;
         (self.texts, self.current) = (texts, after);
+        self.applied.extend_from_slice(edits);
         Ok(())
     }
 
@@ -307,6 +322,31 @@ impl<'a> SourceEditor<'a, '_> {
         origins.stable_sort_by_key(|origin| self.count_users(origin.replacement.file));
         origins.truncate(MAX_ATTEMPTS);
         origins
+    }
+
+    /// Replaces `values`, and returns those that remain. If a shared origin ends up with the value
+    /// of an earlier override, starts again with that value last, so that it needs no override.
+    fn replace_all_values(
+        &mut self,
+        mut values: Vec<PendingValue<'_>>,
+    ) -> CliResult<BTreeMap<FileId, Vec<UnfixedField>>> {
+        let (initial, mut failures) = (self.texts.clone(), BTreeMap::new());
+        self.replace_values(&values, &mut failures);
+        let mut redundant = std::mem::take(&mut self.overridden);
+        redundant.retain(|value| self.applied.contains(&value.replacement));
+        if redundant.is_empty() {
+            return Ok(failures);
+        }
+        values.stable_sort_by_key(|value| {
+            redundant
+                .iter()
+                .any(|other| other.manifest == value.manifest.file && other.path == value.path)
+        });
+        self.current = self.render(self.loaded.landscape(), &initial)?;
+        self.texts = initial;
+        failures.clear();
+        self.replace_values(&values, &mut failures);
+        Ok(failures)
     }
 
     /// Tries the most likely origins of all values at once, because every attempt renders the whole
@@ -350,7 +390,7 @@ impl<'a> SourceEditor<'a, '_> {
         let mut failure = self.describe_failure(value.manifest, value.path.clone(), None);
         for mut origin in self.find_origins(value) {
             let file = origin.replacement.file;
-            let effect = match self.try_edits(&[origin.replacement], &[value]) {
+            let effect = match self.try_edits(std::slice::from_ref(&origin.replacement), &[value]) {
                 Ok(()) => return Ok(()),
                 Err(RejectedEdit::Ineffective) => continue,
                 Err(RejectedEdit::Harmful(effect)) => effect,
@@ -360,10 +400,16 @@ impl<'a> SourceEditor<'a, '_> {
                 .stable_sort_by_key(|edit| self.count_users(edit.file));
             let mut overrides = origin.overrides.into_iter().take(MAX_ATTEMPTS);
             if overrides.any(|edit| self.try_edits(&[edit], &[value]).is_ok()) {
+                self.overridden.push(OverriddenValue {
+                    manifest: value.manifest.file,
+                    path: value.path.clone(),
+                    replacement: origin.replacement,
+                });
                 return Ok(());
             }
             failure.location = format!("{}:{}", sources.get(file).name(), origin.line);
             failure.side_effect = Some(effect);
+            failure.is_shared_version = true;
             break;
         }
         Err(failure)
@@ -443,6 +489,7 @@ impl<'a> SourceEditor<'a, '_> {
             field,
             location,
             side_effect: None,
+            is_shared_version: false,
         })
     }
 }

@@ -41,6 +41,8 @@ pub(crate) struct UnresolvedChange {
     pub path: String,
     /// Its most likely origin, as a file and a line of the unedited text.
     pub origin: Option<(FileId, u32)>,
+    /// Whether `path` is a section that the template at `origin` does not mention.
+    pub is_missing_from_template: bool,
 }
 
 impl UnresolvedChange {
@@ -48,6 +50,7 @@ impl UnresolvedChange {
         Self {
             path: path.to_owned(),
             origin: None,
+            is_missing_from_template: false,
         }
     }
 }
@@ -209,16 +212,33 @@ impl Transfer<'_> {
         let unedited = FileTexts::new();
         let masked = self.mask(&unedited);
         let documents = self.parse(&unedited, &masked);
-        let origin = changes
-            .iter()
-            .find(|change| path.starts_with(&change.path))
+        let change = changes.iter().find(|change| path.starts_with(&change.path));
+        let missing = change.filter(|change| self.is_missing_from_template(change));
+        let origin = change
             .or(changes.first())
             .and_then(|change| {
                 let template = self.find_template(change);
                 template.or_else(|| OriginIndex::new(&documents).best_location(change))
             })
             .map(|(file, offset)| (file, self.sources.get(file).position(offset).line));
-        UnresolvedChange { path, origin }
+        UnresolvedChange {
+            path: missing.map_or(path, |change| change.path.clone()),
+            origin,
+            is_missing_from_template: missing.is_some(),
+        }
+    }
+
+    fn is_missing_from_template(&self, change: &Change<'_>) -> bool {
+        let (Operation::Set { key, .. }, Some((_, map))) =
+            (&change.operation, change.ancestors.last())
+        else {
+            return false;
+        };
+        change.current.get(*map, key).is_none()
+            && self.find_template(change).is_some_and(|(file, _)| {
+                let text = self.sources.get(file).text();
+                text.contains("{{") && !text.contains(*key)
+            })
     }
 
     /// Finds the `spec` of the object's template, if the change adds a section to it.

@@ -230,6 +230,7 @@ pub(crate) fn add_version<T>(
             profile: messages::describe_object(item),
             entry: entry_title(entry),
             classification: version.classification_at(now).rank(),
+            wants_preview: request.classification == Some(Classification::Preview),
         }));
     }
     require_editable(item, &snapshot)?;

@@ -131,6 +131,7 @@ impl Promotion<'_> {
                 profile,
                 entry,
                 classification: Classification::Supported,
+                wants_preview: false,
             });
         }
         let option = match (self.options.artifacts, self.request.like) {

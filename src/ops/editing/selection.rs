@@ -49,6 +49,8 @@ pub(crate) enum EditError {
         profile: String,
         entry: String,
         classification: Classification,
+        /// Whether `preview` was requested.
+        wants_preview: bool,
     },
     /// The version is neither in preview nor supported.
     NotPromotable {
@@ -101,8 +103,11 @@ impl fmt::Display for EditError {
                 profile,
                 entry,
                 classification,
+                wants_preview,
             } => {
                 let advice = match classification {
+                    Classification::Preview if *wants_preview => "nothing to do",
+                    _ if *wants_preview => "`add` does not demote a version, so edit it by hand",
                     Classification::Preview => "use --classification supported to promote it",
                     _ => "nothing to do",
                 };

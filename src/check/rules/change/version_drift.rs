@@ -1,5 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
+use crate::analysis::messages::{describe_object, quoted};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;
@@ -24,8 +24,15 @@ pub(crate) fn report_actual(
     out: &mut Vec<Finding>,
 ) {
     let version = quoted(*stored.version);
+    // The finding may move to a source line that several Shoots share.
+    let is_rendered = shoot.source.rendered_from().is_some();
+    let name = if is_rendered {
+        describe_object(shoot)
+    } else {
+        "Shoot".to_owned()
+    };
     let message = format!(
-        "the live Shoot runs version {version} of {field}, but the manifest sets {}",
+        "the live {name} runs version {version} of {field}, but the manifest sets {}",
         quoted(*field.version)
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
@@ -34,6 +41,13 @@ pub(crate) fn report_actual(
     let title = format!("set the running version {version}");
     let edit = replace_scalar(shoot.text, field.version, *stored.version);
     let report = match find_cause(shoot, field, export, stored) {
+        // The summary does not count this fix, because only rendering again can verify it.
+        DriftCause::Maintenance if is_rendered => report
+            .help(format!(
+                "if Gardener updated the Shoot during maintenance, set {version} for this Shoot \
+                 to keep that update, by hand or with `cpcap lint --fix`"
+            ))
+            .maybe_safe_fix(title, edit),
         DriftCause::Maintenance => report
             .help(format!(
                 "if Gardener updated the Shoot during maintenance, set {version} in the manifest \
