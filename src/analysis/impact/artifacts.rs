@@ -46,6 +46,14 @@ struct ArtifactImpacts<'a> {
     by_provider_config: Vec<Change<'a>>,
 }
 
+/// Without flavors, the machine type's architecture selects the provider image.
+fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
+    match old.unwrap_or(DEFAULT_ARCHITECTURE) == new.unwrap_or(DEFAULT_ARCHITECTURE) {
+        true => ImpactCause::ChangedProviderPart,
+        false => ImpactCause::ChangedMachineType,
+    }
+}
+
 pub(super) fn compare_artifacts<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
@@ -126,7 +134,7 @@ pub(super) fn compare_artifacts<'a>(
                 } else {
                     by_replacement.insert(key, collected.by_provider_config.len());
                     collected.by_provider_config.push(build_artifact_change(
-                        vec![ImpactCause::ChangedProviderPart],
+                        vec![find_lookup_cause(a.architecture, b.architecture)],
                         machine,
                         (image, version),
                         change,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::impact::{Change, ImpactKind};
+use crate::analysis::impact::{Change, ImpactEntryKind, ImpactKind};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
@@ -11,6 +11,7 @@ use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
+use crate::gardener::provider::shoots::FLOATING_POOL;
 use crate::ops::diff::{FieldEdit, ObjectDetails};
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
@@ -144,8 +145,14 @@ pub(super) fn add_field_edits(
     finder.find_shadowed_sysctls(items);
     finder.mark_unknown_fields(items);
     let fields = std::mem::take(&mut finder.fields).into_iter();
-    (details.other_edits, details.unanalyzed) =
-        fields.partition(|field| !field.is_unknown_field && finder.is_listed(&field.section));
+    let mut entries = details.risks.iter().flat_map(|risk| &risk.entries);
+    let loses_floating_pool =
+        entries.any(|entry| (entry.list, entry.of) == (ImpactEntryKind::Setting, FLOATING_POOL));
+    (details.other_edits, details.unanalyzed) = fields.partition(|field| {
+        !field.is_unknown_field
+            && (finder.is_listed(&field.section)
+                || (loses_floating_pool && selects_floating_pools(field)))
+    });
     let mut kinds = details.changes.iter().map(Change::kind);
     if kinds.any(|kind| kind == ImpactKind::Format) {
         // A migration rewrites every machine type and image version, and is one change.
@@ -161,6 +168,15 @@ pub(super) fn add_field_edits(
             .retain(|edit| !unanalyzed.contains(&edit.path));
         details.other_edits = finder.fields;
     }
+}
+
+/// Whether an edit concerns only which floating pools a Shoot may use, and not their settings.
+fn selects_floating_pools(edit: &FieldEdit) -> bool {
+    let entry = edit
+        .path
+        .strip_prefix("spec.providerConfig.constraints.floatingPools[");
+    let field = entry.and_then(|entry| entry.split_once(']'));
+    field.is_some_and(|(_, field)| matches!(field, "" | ".region" | ".domain" | ".nonConstraining"))
 }
 
 /// Lists every value that differs between two manifests.

@@ -5,7 +5,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 use crate::check::rules::FindingBuilder;
-use crate::check::rules::design::implausible_machine_type::find_implausible_size;
+use crate::check::rules::design::implausible_machine_type::{find_family, find_implausible_size};
 
 rule!(
     "change/resized-machine-type",
@@ -22,6 +22,9 @@ const CORRECTION_PERCENT: i128 = 20;
 pub(crate) struct UsedMachineType<'a> {
     pub old: &'a MachineType<'a>,
     pub new: &'a MachineType<'a>,
+    pub provider: &'a str,
+    /// All machine types of the old revision.
+    pub previous: &'a [MachineType<'a>],
     /// The position in the manifest's `spec.machineTypes`.
     pub index: usize,
     /// The names of the Shoots, as a list.
@@ -34,9 +37,10 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
     if find_implausible_size(old).is_some() || find_implausible_size(new).is_some() {
         return None;
     }
+    let is_repair = restores_family_ratio(machine_type);
     let edits = [
-        describe_edit("cpu", &old.cpu, &new.cpu),
-        describe_edit("memory", &old.memory, &new.memory),
+        describe_edit("cpu", &old.cpu, &new.cpu).filter(|_| !is_repair),
+        describe_edit("memory", &old.memory, &new.memory).filter(|_| !is_repair),
         describe_edit("gpu", &old.gpu, &new.gpu),
     ];
     let (spans, edits): (Vec<_>, Vec<_>) = edits.into_iter().flatten().unzip();
@@ -52,8 +56,49 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
     Some(
         FindingBuilder::new(span, path, message)
             .value(*new.name)
-            .help("compare the values with the provider's catalog; for another size, add a machine type"),
+            .help("keep the new values if they match the provider's catalog; otherwise, add a machine type"),
     )
+}
+
+/// Whether the memory per CPU now agrees with the rest of the family, and did not before.
+fn restores_family_ratio(machine_type: &UsedMachineType<'_>) -> bool {
+    let (provider, name) = (machine_type.provider, *machine_type.new.name);
+    let Some(family) = find_family(provider, name) else {
+        return false;
+    };
+    // On gcp, `n2-standard-4` and `n2-highmem-4` share only the processor.
+    let is_sibling = |other: &str| {
+        other != name
+            && find_family(provider, other) == Some(family)
+            && (provider != "gcp" || other.split('-').nth(1) == name.split('-').nth(1))
+    };
+    let siblings = machine_type
+        .previous
+        .iter()
+        .filter(|other| is_sibling(*other.name));
+    let ratios: Vec<_> = siblings.filter_map(memory_per_cpu).collect();
+    let (Some(old), Some(new)) = (
+        memory_per_cpu(machine_type.old),
+        memory_per_cpu(machine_type.new),
+    ) else {
+        return false;
+    };
+    !ratios.is_empty()
+        && ratios
+            .iter()
+            .all(|ratio| is_resized(old, *ratio) && !is_resized(new, *ratio))
+}
+
+fn memory_per_cpu(machine_type: &MachineType<'_>) -> Option<i128> {
+    let memory = machine_type.memory.as_ref()?.nano_units()?;
+    memory.checked_div(machine_type.cpu.as_ref()?.nano_units()?)
+}
+
+fn is_resized(first: i128, second: i128) -> bool {
+    let (smaller, larger) = (first.min(second), first.max(second));
+    smaller >= 0
+        && smaller != larger
+        && (larger - smaller).saturating_mul(100) >= larger.saturating_mul(CORRECTION_PERCENT)
 }
 
 fn describe_edit(
@@ -62,10 +107,6 @@ fn describe_edit(
     new: &Spanned<Option<Quantity>>,
 ) -> Option<(Span, String)> {
     let (before, after) = (old.as_ref()?, new.as_ref()?);
-    let (first, second) = (before.nano_units()?, after.nano_units()?);
-    let (smaller, larger) = (first.min(second), first.max(second));
-    let is_resized = smaller >= 0
-        && smaller != larger
-        && (larger - smaller).saturating_mul(100) >= larger.saturating_mul(CORRECTION_PERCENT);
-    is_resized.then(|| (new.span, format!("`{field}` from `{before}` to `{after}`")))
+    is_resized(before.nano_units()?, after.nano_units()?)
+        .then(|| (new.span, format!("`{field}` from `{before}` to `{after}`")))
 }

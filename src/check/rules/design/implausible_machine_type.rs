@@ -33,6 +33,14 @@ pub(crate) struct ImplausibleSize {
     description: String,
 }
 
+/// What a machine type contradicts.
+struct Outlier<'a> {
+    /// A member of the family with the usual architecture.
+    sibling: &'a MachineType<'a>,
+    /// Neither architecture has a majority, so either machine type may be the wrong one.
+    is_tie: bool,
+}
+
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider = *view.profile.provider_type;
     let machine_types = &view.profile.machine_types;
@@ -61,23 +69,29 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .help("compare the numbers and their units with the provider's catalog"),
             );
         }
-        if let Some(sibling) = outliers.get(*name)
+        if let Some(Outlier { sibling, is_tie }) = outliers.get(*name)
             && let Some(own) = find_architecture(view, machine_type)
             && let Some(usual) = find_architecture(view, sibling)
         {
-            let message = format!(
-                "machine type {} is {}, but {} of the same {provider} family is {}. Pools with the \
-                 wrong one get an image that does not boot",
-                messages::quoted(*name),
-                messages::quoted(own),
-                messages::quoted(*sibling.name),
-                messages::quoted(usual)
-            );
+            let [this, own, other, usual] =
+                [*name, own, *sibling.name, usual].map(messages::quoted);
+            let conflict = match is_tie {
+                true => format!(
+                    "machine types {this} ({own}) and {other} ({usual}) of the same {provider} \
+                     family differ in architecture"
+                ),
+                false => format!(
+                    "machine type {this} is {own}, but {other} of the same {provider} family is \
+                     {usual}"
+                ),
+            };
+            let message =
+                format!("{conflict}. Pools with the wrong one get an image that does not boot");
             reporter.report(
                 FindingBuilder::new(name.span, path.field("name"), message)
                     .value(*name)
                     .also(sibling.name.span, "a machine type of the same family")
-                    .help("set the same architecture for the whole family"),
+                    .help("look up the family's architecture in the provider's catalog, and correct the machine type that differs"),
             );
         }
     });
@@ -128,7 +142,7 @@ fn lacks_unit(view: &ProfileView<'_>, machine_type: &MachineType<'_>) -> bool {
 }
 
 /// Maps each machine type that contradicts its family to a sibling with the usual architecture.
-fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, &'a MachineType<'a>> {
+fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
     let provider = *view.profile.provider_type;
     let members = || {
         view.profile
@@ -160,19 +174,22 @@ fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, &'a MachineType
     for (family, architecture, machine_type) in members().filter(|(.., own)| is_checked(own)) {
         // A parent's entry wins. In a tie, the default is more likely to be an omission.
         let groups = families.get(&family).into_iter().flatten();
+        let own = groups.clone().find(|(name, ..)| *name == architecture);
         let usual = groups.max_by_key(|(name, count, first)| {
             let is_inherited = first.name.span.is_elsewhere();
             (is_inherited, *count, *name != DEFAULT_ARCHITECTURE)
         });
-        if let Some((_, _, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
-            outliers.insert(*machine_type.name, *sibling);
+        if let Some(&(_, count, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
+            let is_tie =
+                !sibling.name.span.is_elsewhere() && own.is_some_and(|(_, own, _)| *own == count);
+            outliers.insert(*machine_type.name, Outlier { sibling, is_tie });
         }
     }
     outliers
 }
 
 /// The parts of a name that determine the processor, for the providers with a naming scheme.
-fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
+pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
     let is_digit = |c: char| c.is_ascii_digit();
     let family = match provider {
         // `m6g.large`, `ecs.g8y.large`

@@ -12,7 +12,7 @@ use crate::gardener::provider::openstack::PROVIDER;
 use crate::gardener::provider::openstack::floating_pools::{self, FloatingPool};
 use crate::gardener::provider::schema;
 use crate::gardener::provider::shoots::{
-    self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
+    self, FLOATING_POOL, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
 };
 
 /// The policy that co-locates the machines of a server group.
@@ -92,7 +92,7 @@ fn find_pool_error<'t>(
         return None;
     }
     Some(ShootWebhookErrorKind::NotAllowed {
-        what: "floating pool",
+        what: FLOATING_POOL,
         allowed: floating_pools::list_usable_patterns(&pools),
         in_region: true,
         at: pools.span,

@@ -39,6 +39,7 @@ pub(crate) struct LandscapeSlips {
 impl LandscapeSlips {
     /// Adds these slips, those that the base reveals, and those among the new lint warnings.
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
+        profiles::point_at_changed_architectures(assessment);
         let (mut reported, mut slips) = (HashSet::new(), Vec::new());
         for item in &assessment.items {
             if let ItemContent::Finding(finding) = &item.content

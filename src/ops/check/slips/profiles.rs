@@ -6,11 +6,15 @@ use super::SlipFinding;
 use crate::analysis::impact::{ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::{quoted, quoted_short_list};
 use crate::base::finding::Severity;
+use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::change::resized_machine_type::{self, UsedMachineType};
+use crate::check::rules::design::implausible_machine_type::{self, find_family};
 use crate::check::rules::provider::no_artifact;
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::ops::assessment::{Assessment, ItemContent, Slip};
@@ -25,6 +29,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
         let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
             continue;
         };
+        let provider = *old.profile.provider_type;
         let mut users: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
         for change in &object.details.changes {
             if let Some(entry) = &change.entry
@@ -38,12 +43,14 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
             }
         }
         for (index, new) in written.machine_types.iter().enumerate() {
-            let mut previous = old.profile.machine_types.iter();
+            let previous = &old.profile.machine_types;
             if let Some(shoots) = users.remove(*new.name)
-                && let Some(old) = previous.find(|old| *old.name == *new.name)
+                && let Some(old) = previous.iter().find(|old| *old.name == *new.name)
                 && let Some(report) = resized_machine_type::check(&UsedMachineType {
                     old,
                     new,
+                    provider: provider,
+                    previous,
                     index,
                     users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
                 })
@@ -55,6 +62,56 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
         }
     }
     warnings
+}
+
+/// In a family of two, `lint` cannot tell which architecture is wrong. Moves its warning to the
+/// machine type that the change touches.
+pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
+    let comparison = assessment.comparison;
+    for item in &mut assessment.items {
+        let ItemContent::Finding(finding) = &mut item.content else {
+            continue;
+        };
+        if finding.rule != implausible_machine_type::RULE.name || finding.related.len() != 1 {
+            continue;
+        }
+        let changed = comparison.objects().find_map(|object| {
+            let [old, new] = object.profiles.filter(|_| {
+                object.item.object.kind == ObjectKind::CloudProfile
+                    && finding.subject == *object.item.subject()
+            })?;
+            let (provider, name) = (*new.profile.provider_type, finding.value.as_deref()?);
+            let family = find_family(provider, name)?;
+            let members = new.profile.machine_types.iter().enumerate();
+            let members: Vec<_> = members
+                .filter(|(_, member)| find_family(provider, *member.name) == Some(family))
+                .collect();
+            let mut changed = members.iter().filter(|(_, member)| {
+                !old.profile.machine_types.iter().any(|previous| {
+                    *previous.name == *member.name
+                        && read_architecture(previous) == read_architecture(member)
+                })
+            });
+            let (index, member) = changed.next()?;
+            (members.len() == 2 && changed.next().is_none() && *member.name != name)
+                .then(|| (*index, (*member.name).to_owned()))
+        });
+        if let Some((index, name)) = changed {
+            let finding = &mut **finding;
+            std::mem::swap(&mut finding.place, &mut finding.related[0].place);
+            finding.field = FieldPath::from("spec.machineTypes")
+                .index(index)
+                .field("name");
+            finding.value = Some(name);
+        }
+    }
+}
+
+fn read_architecture<'t>(machine_type: &MachineType<'t>) -> &'t str {
+    match declared_values(&machine_type.capabilities, ARCHITECTURE) {
+        [only] => only.value,
+        _ => machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+    }
 }
 
 /// Finds the added regions in which no version has a provider image. Where `lint` has reported the

@@ -153,7 +153,16 @@ impl<'a> Promotion<'a> {
         versions.find(|entry| *entry.version == *self.entry.version)
     }
 
-    /// Whether a landscape has a later patch in place of the version, which it may have removed.
+    /// Whether a landscape has the version only as deprecated or expired.
+    fn is_retired_in(&self, manifest: ProfileManifest<'a>) -> bool {
+        self.find_entry(manifest)
+            .and_then(|entry| find_release(entry, self.profile.settings.now))
+            .is_some_and(|(_, stage)| {
+                stage == Classification::Deprecated || stage == Classification::Expired
+            })
+    }
+
+    /// Whether a landscape has a later patch in place of the version, which it removed or retired.
     fn is_superseded_in(&self, manifest: ProfileManifest<'a>) -> bool {
         let Some(own) = Version::parse(*self.entry.version) else {
             return false;
@@ -167,7 +176,7 @@ impl<'a> Promotion<'a> {
             }) && find_release(entry, self.profile.settings.now)
                 .is_some_and(|(start, _)| start <= self.time)
         };
-        self.find_entry(manifest).is_none()
+        (self.find_entry(manifest).is_none() || self.is_retired_in(manifest))
             && list_versions(manifest, self.image).iter().any(is_successor)
     }
 
@@ -199,13 +208,16 @@ impl<'a> Promotion<'a> {
                 continue;
             };
             let mut revisions = other.old.into_iter().chain([other.new]);
-            if revisions.any(|one| self.is_released_in(one)) || self.is_superseded_in(other.new) {
+            if revisions.any(|one| self.is_released_in(one) && !self.is_retired_in(one))
+                || self.is_superseded_in(other.new)
+            {
                 return;
             }
-            let state = match self.find_entry(other.new) {
-                Some(entry) if entry.classification_at(self.time) == Classification::Preview => {
-                    "has it only as a preview"
-                }
+            let entry = self.find_entry(other.new);
+            let state = match entry.map(|entry| entry.classification_at(self.time)) {
+                Some(state) if state == Classification::Preview => "has it only as a preview",
+                Some(state) if state == Classification::Deprecated => "has it only as deprecated",
+                Some(state) if state == Classification::Expired => "has it only as expired",
                 _ => "does not offer it",
             };
             let message = format!(

@@ -116,3 +116,45 @@ spec:
     type: example
     workers:
     - {name: main, minimum: 1, maximum: 99, zones: [eu-a], machine: {type: small, image: {name: os, version: 1.0.0}}, sysctls: {kernel.panic: '0'}}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: eviction, namespace: garden-dev}
+spec:
+  cloudProfile: {name: example}
+  credentialsBindingName: account
+  region: eu
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes: {version: 1.34.2, kubelet: {kubeReserved: {memory: 7Gi}, evictionHard: {memoryAvailable: 2Gi}}}
+  provider:
+    type: example
+    workers:
+    - {name: main, minimum: 1, maximum: 99, zones: [eu-a], machine: {type: small, image: {name: os, version: 1.0.0}}}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: pool-evict, namespace: garden-dev}
+spec:
+  cloudProfile: {name: example}
+  credentialsBindingName: account
+  region: eu
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes: {version: 1.34.2}
+  provider:
+    type: example
+    workers:
+    - {name: main, minimum: 1, maximum: 99, zones: [eu-a], machine: {type: small, image: {name: os, version: 1.0.0}}, kubernetes: {kubelet: {kubeReserved: {memory: 7Gi}, evictionHard: {memoryAvailable: 20%}}}}
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: ok-eviction, namespace: garden-dev}
+spec:
+  cloudProfile: {name: example}
+  credentialsBindingName: account
+  region: eu
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes: {version: 1.34.2, kubelet: {kubeReserved: {memory: 7Gi}, evictionHard: {memoryAvailable: 2Gi}}}
+  provider:
+    type: example
+    workers:
+    - {name: main, minimum: 1, maximum: 99, zones: [eu-a], machine: {type: small, image: {name: os, version: 1.0.0}}, kubernetes: {kubelet: {kubeReserved: {memory: 7Gi}, evictionHard: {memoryAvailable: 100Mi}}}}

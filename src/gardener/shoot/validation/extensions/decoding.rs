@@ -433,7 +433,7 @@ fn report_problem<'a>(
         }
         ShapeKind::OutOfRange { .. } => "is out of range",
         ShapeKind::Time(_) => describe_type(ExpectedType::Time),
-        ShapeKind::Duration(_) => describe_type(ExpectedType::Duration),
+        ShapeKind::Duration(_) => "must be a duration such as `10m` or `168h`; days are not a unit",
         ShapeKind::Quantity(_) => describe_type(ExpectedType::Quantity),
     };
     let subject = if problem.field.is_root() {

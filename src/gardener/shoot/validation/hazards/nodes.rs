@@ -71,6 +71,52 @@ pub(super) fn check_reservations(context: &ValidationContext<'_, '_>) {
     }
 }
 
+/// The kubelet also withholds the hard eviction threshold from pods, which admission ignores.
+pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
+    let Some(catalog) = context.profile else {
+        return;
+    };
+    let check_pool = |pool: ShootField<'_>, kubelet: ShootField<'_>| {
+        let threshold = kubelet.find("evictionHard.memoryAvailable")?.text();
+        let field = kubelet.find("kubeReserved.memory")?;
+        let reserved = field.read().quantity().value?;
+        let machine_type = pool.get("machine.type");
+        let machine = catalog.find_machine(machine_type.text())?;
+        let capacity = machine.machine_type.memory.value.as_ref()?;
+        let total = capacity.whole_units()?;
+        let withheld = match threshold.strip_suffix('%') {
+            Some(percent) => total.saturating_mul(percent.parse().ok()?) / 100,
+            None => Quantity::parse(threshold).ok()?.whole_units()?,
+        };
+        // A reservation that is too large by itself is reported as such.
+        if reserved >= *capacity || reserved.whole_units()?.saturating_add(withheld) < total {
+            return None;
+        }
+        let predicate = format!(
+            "reserves {reserved} and `evictionHard.memoryAvailable` another {threshold}, but \
+             machine type `{}` has only {capacity}, so the nodes of pool `{}` cannot run pods \
+             once this is applied",
+            machine_type.text(),
+            pool.get("name").text()
+        );
+        let violation = field
+            .flag(OutOfRange, predicate)
+            .related(machine_type, "the pool's machine type")
+            .help("lower one of them; the kubelet subtracts both from the machine's memory");
+        violation.is_reported().then_some(())
+    };
+    let mut checks_shared = true;
+    for pool in context.new.workers.items() {
+        context.collector.isolate(|| {
+            if let Some(own) = pool.find("kubernetes.kubelet") {
+                check_pool(pool, own);
+            } else if checks_shared && let Some(shared) = context.new.kubernetes.find("kubelet") {
+                checks_shared = check_pool(pool, shared).is_none();
+            }
+        });
+    }
+}
+
 /// A pool's `sysctls` and `kubelet` each replace the cluster's as a whole.
 pub(super) fn check_sysctls(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;

@@ -1,0 +1,14 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: example}
+spec:
+  type: example
+  kubernetes:
+    versions: [{version: 1.34.5, classification: preview}, {version: 1.34.4, expirationDate: "2020-01-01T00:00:00Z"}, {version: 1.33.7}]
+  machineImages:
+  - name: linux
+    versions:
+    - {version: 1.0.0}
+  machineTypes:
+  - {name: large, cpu: "4", gpu: "0", memory: 16Gi}
+  regions: [{name: eu}]
