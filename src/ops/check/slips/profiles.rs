@@ -49,7 +49,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
                 && let Some(report) = resized_machine_type::check(&UsedMachineType {
                     old,
                     new,
-                    provider: provider,
+                    provider,
                     previous,
                     index,
                     users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
