@@ -38,7 +38,7 @@ kind: HelmRelease
 metadata: {name: api, namespace: flux-system}
 spec:
   interval: 10m # harmless
-  chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: flux-system}}}
+  chart: {spec: {chart: ./chart, reconcileStrategy: Revision, sourceRef: {kind: GitRepository, name: flux-system}}}
   values:
     name: api
     version: 1.33.4
