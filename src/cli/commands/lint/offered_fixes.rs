@@ -7,13 +7,31 @@ use crate::base::source::Sources;
 use crate::check::fix::{FixJob, fix_applied};
 use crate::check::lint::LintOutcome;
 
+/// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
+const MAX_TRIAL_BYTES: usize = 4 << 20;
+/// Fixes beyond this number do not add lint runs to a round.
+const MAX_COUNTED_FIXES: usize = 32;
+
+/// Whether trying the fixes is cheap enough for a run that only reports.
+fn is_trial_cheap(sources: &Sources, outcome: &LintOutcome, job: FixJob<'_>) -> bool {
+    let fixes = outcome.findings.iter().flat_map(|finding| &finding.fix);
+    let inputs = job.judged.iter().chain(job.context).chain(job.old);
+    let size: usize = inputs
+        .map(|input| sources.get(input.file).text().len())
+        .sum();
+    size.saturating_mul(fixes.take(MAX_COUNTED_FIXES).count()) <= MAX_TRIAL_BYTES
+}
+
 /// Tries the fixes in memory, and removes those that fail verification. A safe fix that only passes
-/// together with an unsafe one becomes unsafe.
+/// together with an unsafe one becomes unsafe. In a large input, all fixes stay on offer.
 pub(super) fn withdraw_failing_fixes(
     sources: &Sources,
     outcome: &mut LintOutcome,
     job: FixJob<'_>,
 ) {
+    if !is_trial_cheap(sources, outcome, job) {
+        return;
+    }
     let key = |finding: &Finding| {
         let document = (finding.place.file, finding.subject.document);
         (document, finding.rule, finding.field_and_message())
