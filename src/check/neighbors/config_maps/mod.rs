@@ -168,12 +168,15 @@ impl<'a> UsedConfigMap<'a> {
         let (key, role, keys) = (self.key(), self.reference.role(), self.list_keys());
         let (data, first) = (self.object.get("data"), keys.first());
         let (span, found) = match first {
-            Some(_) if keys.contains(&key) => (data.field(key).at(), "which is empty".to_owned()),
+            Some(_) if keys.contains(&key) => (
+                data.field(key).span(),
+                "which is empty or not a string".to_owned(),
+            ),
             Some(first) => (
                 data.field(first).at(),
                 format!("but the ConfigMap has only {}", quoted_list(keys.clone())),
             ),
-            None => (data.at(), "but the ConfigMap has no data".to_owned()),
+            None => (data.span(), "but the ConfigMap has no data".to_owned()),
         };
         let message = format!("Gardener reads the {role} from the key `{key}`, {found}");
         ConfigProblem::error(span, message)
