@@ -137,6 +137,15 @@ fn reach(finding: &Finding) -> Vec<String> {
             field.split_once("spec.").map_or("", |(before, _)| before)
         )
     };
+    // The DNS extension has its own path for a provider, which it may have copied from `spec.dns`.
+    if let Some(rest) = field.strip_prefix("spec.extensions.[@.type='shoot-dns-service'].")
+        && let Some(name) = rest.strip_prefix("providerConfig[].")
+    {
+        return vec![
+            format!("spec.extensions[].providerConfig.providers[].{name}"),
+            format!("spec.dns.providers[].{name}"),
+        ];
+    }
     // These paths contain the capability name.
     if let Some((before, _)) = field.split_once("spec.machineCapabilities.") {
         return vec![format!("{before}spec.machineCapabilities")];
