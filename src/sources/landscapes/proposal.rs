@@ -1,6 +1,6 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fs;
 use std::path::Path;
 
@@ -57,7 +57,7 @@ struct Proposer<'a> {
     landscapes: Vec<ProposedLandscape>,
     remarks: Vec<String>,
     /// The files that were tried as values, each with the reason if no chart uses it.
-    tried_values: HashMap<String, Option<String>>,
+    tried_values: BTreeMap<String, Option<String>>,
     /// The values files beyond [`MAX_VALUES_FILES`].
     untried: HashSet<String>,
 }
@@ -78,7 +78,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         },
         landscapes: Vec::new(),
         remarks: Vec::new(),
-        tried_values: HashMap::new(),
+        tried_values: BTreeMap::new(),
         untried: HashSet::new(),
     };
     let head = proposer.loader.head_revision();
