@@ -217,7 +217,11 @@ fn advance_position(position: FilePosition, columns: usize) -> FilePosition {
 }
 
 fn count_spaces(bytes: &[u8]) -> usize {
-    bytes.iter().take_while(|byte| **byte == b' ').count()
+    // Half of kubectl's JSON is indentation.
+    let words = bytes.as_chunks().0.iter();
+    let whole = 8 * words.take_while(|word| **word == [b' '; 8]).count();
+    let rest = bytes[whole..].iter();
+    whole + rest.take_while(|byte| **byte == b' ').count()
 }
 
 struct PendingParts<'a, 'c> {
@@ -273,6 +277,28 @@ impl JsonState {
         self.in_array || self.depth > 0
     }
 
+    /// Finds the next bracket or comma outside a string, or line break inside one.
+    fn find_delimiter(&mut self, bytes: &[u8], mut index: usize) -> Option<usize> {
+        loop {
+            let mut rest = bytes[index..].iter();
+            index += match (self.in_string, self.is_escaped) {
+                (false, _) => {
+                    rest.position(|byte| matches!(byte, b'"' | b'{' | b'}' | b'[' | b']' | b','))
+                }
+                (true, false) => memchr::memchr3(b'"', b'\\', b'\n', rest.as_slice()),
+                (true, true) => rest.next().map(|_| 0),
+            }?;
+            match bytes[index] {
+                b'\n' => return Some(index),
+                _ if self.is_escaped => self.is_escaped = false,
+                b'\\' => self.is_escaped = true,
+                b'"' => self.in_string = !self.in_string,
+                _ => return Some(index),
+            }
+            index += 1;
+        }
+    }
+
     /// Takes `bytes` up to the end of the outermost value, and returns their number.
     fn push(
         &mut self,
@@ -285,21 +311,15 @@ impl JsonState {
             1 => count_spaces(bytes),
             _ => 0,
         };
-        for (index, &byte) in bytes.iter().enumerate().skip(copied) {
-            if self.in_string {
-                if byte == b'\n' {
-                    return Err(ExportError::Syntax(advance_position(start, index)));
-                }
-                self.in_string = self.is_escaped || byte != b'"';
-                self.is_escaped = !self.is_escaped && byte == b'\\';
-                continue;
-            }
+        let mut next = copied;
+        while let Some(index) = self.find_delimiter(bytes, next) {
+            let byte = bytes[index];
+            next = index + 1;
             let mut copy_until = |end: usize, parts: &mut PendingParts<'_, '_>| {
                 let from = std::mem::replace(&mut copied, end);
                 parts.push(&bytes[from..end], advance_position(start, from))
             };
             match (byte, self.depth) {
-                (b'"', _) => self.in_string = true,
                 (b'[', 0) if !self.in_array => {
                     parts.end_document()?;
                     parts.push(EMPTY_ARRAY.as_bytes(), advance_position(start, index))?;
@@ -344,7 +364,9 @@ impl JsonState {
                         return Ok(index + 1);
                     }
                 }
-                (b']', 1) => return Err(ExportError::Syntax(advance_position(start, index))),
+                (b']', 1) | (b'\n', _) => {
+                    return Err(ExportError::Syntax(advance_position(start, index)));
+                }
                 _ => {}
             }
             match byte {
