@@ -191,7 +191,7 @@ impl FieldClassifier<'_> {
     }
 
     /// Explains how to get a rejected field accepted, unless it is evidently a mistake.
-    pub(crate) fn describe_way_out(&self, field: &UnknownField) -> Option<String> {
+    pub(crate) fn describe_workaround(&self, field: &UnknownField) -> Option<String> {
         let is_newer = self.release.is_newer_than_known();
         let is_declarable = field.has_plausible_name()
             && ["spec", "status"].into_iter().any(|root| {
@@ -278,13 +278,13 @@ impl FieldClassifier<'_> {
     }
 }
 
-/// Joins advice about a field with its [way out](FieldClassifier::describe_way_out).
-pub(crate) fn join_advice(advice: Option<String>, way_out: Option<String>) -> Option<String> {
-    match (advice, way_out) {
-        (Some(advice), Some(way_out)) if advice.ends_with('?') => {
-            Some(format!("{advice} Or, {way_out}"))
+/// Joins advice about a field with its [workaround](FieldClassifier::describe_workaround).
+pub(crate) fn join_advice(advice: Option<String>, workaround: Option<String>) -> Option<String> {
+    match (advice, workaround) {
+        (Some(advice), Some(workaround)) if advice.ends_with('?') => {
+            Some(format!("{advice} Or, {workaround}"))
         }
-        (Some(advice), Some(way_out)) => Some(format!("{advice}. Or, {way_out}")),
-        (advice, way_out) => advice.or(way_out),
+        (Some(advice), Some(workaround)) => Some(format!("{advice}. Or, {workaround}")),
+        (advice, workaround) => advice.or(workaround),
     }
 }

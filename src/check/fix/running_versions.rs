@@ -6,7 +6,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::selection::finding_key;
-use super::{FixJob, FixResult, FixRound, group_by_file, lint_job};
+use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintOutcome;
@@ -47,7 +47,7 @@ pub(super) fn write_running_versions(
     if result.fixed.is_empty() {
         return result;
     }
-    result.outcome = lint_job(&result.sources, job);
+    result.lint_again(job);
     // An alias can pass the new version on to a pool that runs another one.
     let known: HashSet<_> = drifts.findings.iter().map(finding_key).collect();
     let findings = result.outcome.findings.iter();

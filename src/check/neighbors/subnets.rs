@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::{NeighborCheck, NeighborScope};
-use crate::analysis::messages::quoted;
+use crate::analysis::messages::{group_by_key, quoted};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::base::finding::Finding;
@@ -12,13 +12,14 @@ use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::shoot::unusable_network_range;
+use crate::gardener::apply::field_at;
 use crate::gardener::shoot::validation::{Cidr, NetworkLayout, SubnetField};
 
 const NETWORKS: &str = "spec.provider.infrastructureConfig.networks";
 const NODES: &str = "spec.networking.nodes";
 
 /// Identifies an existing network. The parts that do not apply to a provider are empty.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct NetworkKey<'a> {
     provider: &'a str,
     region: &'a str,
@@ -67,7 +68,7 @@ impl<'a> Tenant<'a> {
         let provider_type = provider.field("type").string().value;
         let layout = NetworkLayout::find(provider_type)?;
         let networks = provider.field("infrastructureConfig").field("networks");
-        let read = |path: &str| read_identifier(path.split('.').fold(networks, Cursor::field));
+        let read = |path: &str| read_identifier(field_at(networks, path));
         let mut network = NetworkKey {
             provider: provider_type,
             name: read(layout.network.first()?)?,
@@ -153,18 +154,10 @@ pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<
     if check.shoots.is_empty() || matches!(check.scope, NeighborScope::Change) {
         return;
     }
-    let neighbors = check.neighbors;
-    let mut positions = HashMap::new();
-    let mut networks: Vec<Vec<Tenant<'_>>> = Vec::new();
-    for tenant in neighbors.shoots().filter_map(Tenant::read) {
-        let position = *positions.entry(tenant.network).or_insert(networks.len());
-        if position == networks.len() {
-            networks.push(Vec::new());
-        }
-        networks[position].push(tenant);
-    }
+    let tenants = check.neighbors.shoots().filter_map(Tenant::read);
+    let mut networks = group_by_key(tenants.map(|tenant| (tenant.network, tenant)));
     let mut overlaps = HashMap::new();
-    for tenants in networks.iter_mut().filter(|tenants| tenants.len() > 1) {
+    for (_, tenants) in networks.iter_mut().filter(|(_, tenants)| tenants.len() > 1) {
         tenants.stable_sort_by_key(|tenant| order_in_input(tenant.shoot));
         for (newer, older) in find_overlaps(check, tenants) {
             let id = newer.tenant.shoot.id();

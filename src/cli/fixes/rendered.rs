@@ -238,9 +238,9 @@ impl<'a> SourceEditor<'a, '_> {
             let field = if old.is_empty() || new.is_empty() {
                 "the document".to_owned()
             } else {
-                let wrong = changed_paths(new, intended.get(path.as_str()).unwrap_or(&old));
+                let expected = intended.get(path.as_str()).unwrap_or(&old);
+                let (missing, wrong) = (changed_paths(old, expected), changed_paths(new, expected));
                 let mut changed = changed_paths(old, new).into_iter();
-                let missing = changed_paths(old, intended.get(path.as_str()).unwrap_or(&old));
                 changed.find(|field| wrong.contains(field) || !missing.contains(field))?
             };
             Some(SideEffect {

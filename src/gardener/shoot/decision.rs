@@ -148,8 +148,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };
-    let (validation, uncertain, hazards) =
-        validate_in_environment(validation_request, new.profile.catalog(), environment);
+    let validated = validate_in_environment(validation_request, new.profile.catalog(), environment);
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
     let is_new = |error: &ShootError<'_>| {
@@ -164,9 +163,9 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     AdmissionDecision {
         admitted,
         extension_errors,
-        validation,
-        uncertain,
-        hazards,
+        validation: validated.outcome,
+        uncertain: validated.uncertain,
+        hazards: validated.hazards,
     }
 }
 

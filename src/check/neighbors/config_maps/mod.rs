@@ -213,7 +213,7 @@ impl<'a> UsedConfigMap<'a> {
                 audit::validate_policy(&ConfigField::root(root, data), &mut problems);
                 let gates = &check.neighbors.sources.deployment().other_gates;
                 if gates.contains(STRICT_AUDIT_GATE) {
-                    for problem in problems.iter_mut().filter(|problem| !problem.is_rejected) {
+                    for problem in &mut problems {
                         problem.is_rejected = true;
                     }
                 }

@@ -6,7 +6,7 @@ use crate::base::model::version::Version;
 use crate::base::source::units::UnitId;
 use crate::check::rules::FindingBuilder;
 use crate::edit::replace_scalar;
-use crate::gardener::apply::{VersionField, was_image_deployed};
+use crate::gardener::apply::{VersionField, field_at, was_image_deployed};
 
 rule!(
     "change/version-drift",
@@ -103,12 +103,8 @@ fn read_machine_type<'a>(
     shoot: &'a DecodedObject<'_>,
     field: &VersionField<'_>,
 ) -> Option<&'a str> {
-    let workers = shoot
-        .cursor()
-        .field("spec")
-        .field("provider")
-        .field("workers");
-    let types = workers.list(|worker| *worker.field("machine").field("type").string());
+    let workers = field_at(shoot.cursor(), "spec.provider.workers");
+    let types = workers.list(|worker| *field_at(worker, "machine.type").string());
     types.get(field.pool?.0).copied()
 }
 

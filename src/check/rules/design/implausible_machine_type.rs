@@ -4,6 +4,7 @@ use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
+use crate::check::rules::schema::memory_without_unit::find_bytes_without_unit;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -54,7 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         let name = machine_type.name;
         if let Some(size) = find_implausible_size(machine_type)
-            && !lacks_unit(view, machine_type)
+            && find_bytes_without_unit(view.item.text, machine_type).is_none()
         {
             let message = format!(
                 "machine type {} has {}, which is implausible. The cluster autoscaler plans with \
@@ -130,15 +131,6 @@ pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<Im
         return size("gpu", &machine_type.gpu, description);
     }
     None
-}
-
-/// Whether `schema/memory-without-unit` reports the machine type.
-fn lacks_unit(view: &ProfileView<'_>, machine_type: &MachineType<'_>) -> bool {
-    let raw = view.item.text.get(machine_type.memory.span.range());
-    let number = raw.unwrap_or_default().trim_matches(['"', '\'']);
-    number
-        .parse::<u32>()
-        .is_ok_and(|bytes| (1..512 << 20).contains(&bytes))
 }
 
 /// Maps each machine type that contradicts its family to a sibling with the usual architecture.

@@ -1,4 +1,4 @@
-use crate::base::model::quantity::Quantity;
+use crate::base::model::cloudprofile::MachineType;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
 use crate::edit::quote_like;
 
@@ -19,16 +19,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     walk::machine_types(profile, |path, machine_type| {
-        let Some(bytes) = machine_type.memory.as_ref().and_then(Quantity::whole_units) else {
+        let Some(bytes) = find_bytes_without_unit(view.item.text, machine_type) else {
             return;
         };
         let span = machine_type.memory.span;
         let raw = view.item.text.get(span.range()).unwrap_or_default();
         let number = raw.trim_matches(['"', '\'']);
-        let plain = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
-        if !plain || !(1..MIN_PLAUSIBLE_BYTES).contains(&bytes) {
-            return;
-        }
         let unit = likely_unit(bytes);
         let replacement = quote_like(raw, view.item.document.json, &format!("{number}{unit}"));
         reporter.report(
@@ -47,6 +43,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ),
         );
     });
+}
+
+/// Returns the memory of a machine type in `text`, if this rule reports it.
+pub(crate) fn find_bytes_without_unit(text: &str, machine_type: &MachineType<'_>) -> Option<i128> {
+    let bytes = machine_type.memory.as_ref()?.whole_units()?;
+    let number = text
+        .get(machine_type.memory.span.range())?
+        .trim_matches(['"', '\'']);
+    let is_plain = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
+    (is_plain && (1..MIN_PLAUSIBLE_BYTES).contains(&bytes)).then_some(bytes)
 }
 
 /// Returns the unit that makes the number a plausible amount of memory.

@@ -3,7 +3,7 @@ use crate::base::release::GardenerRelease;
 use crate::check::rules::schema::location::enclosing_objects;
 use crate::check::rules::schema::lookup::{self, CorrectLocation};
 use crate::check::rules::schema::{
-    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_way_out, select_problems,
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
 };
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::gardener::field_standing::join_advice;
@@ -27,7 +27,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let is_definitions = matches!(name.as_str(), "machineCapabilities" | "capabilities");
-        let way_out = describe_way_out(view, problem);
+        let workaround = describe_workaround(view, problem);
         let (message, help) = match origin {
             CorrectLocation::Parent if is_definitions => (
                 format!(
@@ -66,15 +66,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 },
             ),
         };
-        let way_out = way_out.map(|way_out| {
+        let workaround = workaround.map(|workaround| {
             format!(
-                "{way_out} (cpcap knows Gardener up to {})",
+                "{workaround} (cpcap knows Gardener up to {})",
                 GardenerRelease::LAST_DESCRIBED
             )
         });
         let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)
-            .help(join_advice(Some(help), way_out).unwrap_or_default());
+            .help(join_advice(Some(help), workaround).unwrap_or_default());
         reporter.report(match intended {
             Some(path) => report.intended_field(path),
             None => report,

@@ -151,14 +151,14 @@ fn describe_consequence(
 }
 
 /// Explains how to get an unknown field accepted, unless it is evidently a mistake.
-fn describe_way_out(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<String> {
+fn describe_workaround(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<String> {
     let is_in_config = problem.field.after(["spec", "providerConfig"]).is_some();
     let section = match view.part.filter(|_| is_in_config) {
         Some(part) => part.decoded_section(),
         None => DecodedSection::whole_object(view.item.object.kind),
     };
     let field = section?.to_unknown_field(problem)?;
-    view.item.field_classifier().describe_way_out(&field)
+    view.item.field_classifier().describe_workaround(&field)
 }
 
 /// Whether a path is that of `capabilities` in a flavor.

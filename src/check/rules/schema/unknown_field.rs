@@ -10,7 +10,7 @@ use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::check::rules::schema::lookup::{self, find_field_paths};
 use crate::check::rules::schema::{
-    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_way_out, select_problems,
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
 };
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 use crate::edit::rename_key;
@@ -119,7 +119,7 @@ fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>)
             (None, Some(intended)) => format!("did you mean `{intended}`?"),
             (None, None) => "check its spelling and position".to_owned(),
         };
-        let help = join_advice(Some(advice), classifier.describe_way_out(&field));
+        let help = join_advice(Some(advice), classifier.describe_workaround(&field));
         reporter.report(
             FindingBuilder::new(field.span, &field.path, message)
                 .severity(Severity::Warning)
@@ -161,13 +161,13 @@ fn report(
     } else {
         format!("`{}`", step.path.pattern())
     };
-    let way_out = describe_way_out(view, problem);
-    let release = match way_out {
+    let workaround = describe_workaround(view, problem);
+    let release = match workaround {
         Some(_) => format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED),
         None => String::new(),
     };
-    let with_way_out =
-        |advice: String| join_advice(Some(advice), way_out.clone()).unwrap_or_default();
+    let with_workaround =
+        |advice: String| join_advice(Some(advice), workaround.clone()).unwrap_or_default();
     let message = format!(
         "{owner} has no field `{name}`{release}: {}",
         describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
@@ -196,7 +196,7 @@ fn report(
     let fields = || step.object_type.fields.iter().map(|field| field.name);
     if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
-            .help(with_way_out(format!("did you mean `{intended}`?")))
+            .help(with_workaround(format!("did you mean `{intended}`?")))
             .intended_field(sibling_path(&problem.field, intended));
         let edit = problem
             .key
@@ -242,12 +242,12 @@ fn report(
             "valid fields here: {}",
             messages::quoted_list(fields())
         ));
-    } else if help.is_empty() && way_out.is_some() {
+    } else if help.is_empty() && workaround.is_some() {
         help.push_str("check its spelling and position");
     } else {
         help.push_str("remove it here");
     }
-    report.help(with_way_out(help))
+    report.help(with_workaround(help))
 }
 
 /// The nearest known field that is written before the unknown field `name`, with its value.

@@ -1,4 +1,4 @@
-//! Limits the fixes that a report offers to those that `--fix` applies.
+//! Limits the fixes in a report to those that `--fix` applies.
 
 use std::collections::HashSet;
 
@@ -23,7 +23,7 @@ fn is_trial_cheap(sources: &Sources, outcome: &LintOutcome, job: FixJob<'_>) -> 
 }
 
 /// Tries the fixes in memory, and removes those that fail verification. A safe fix that only passes
-/// together with an unsafe one becomes unsafe. In a large input, all fixes stay on offer.
+/// together with an unsafe one becomes unsafe. A large input keeps all of its fixes.
 pub(super) fn withdraw_failing_fixes(
     sources: &Sources,
     outcome: &mut LintOutcome,

@@ -11,6 +11,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::release::Behavior;
+use crate::base::revisions::Revisions;
 use crate::gardener::field_standing::FieldClassifier;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::catalog::ProfileCatalog;
@@ -49,10 +50,11 @@ impl<'a> ValidationRequest<'a> {
             release: self.deployment.release,
             evidence: &self.deployment.field_evidence,
         };
-        ViolationCollector::new(
-            [self.new.unknown, self.old.and_then(|old| old.unknown)],
-            fields,
-        )
+        let unknown = Revisions {
+            old: self.old.and_then(|old| old.unknown),
+            new: self.new.unknown,
+        };
+        ViolationCollector::new(unknown, fields)
     }
 }
 

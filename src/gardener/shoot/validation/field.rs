@@ -15,6 +15,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
+use crate::base::revisions::Revisions;
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::field_standing::{FieldClassifier, FieldStanding, UnknownField};
 
@@ -41,8 +42,7 @@ pub(super) struct ViolationCollector<'a> {
     /// Every step taken so far, with the position of the step before it.
     trail: RefCell<Vec<(usize, TrailStep)>>,
     violations: RefCell<Vec<Violation>>,
-    /// The unknown values of the new and the old Shoot.
-    unknown: [Option<&'a dyn UnknownValues>; 2],
+    unknown: Revisions<Option<&'a dyn UnknownValues>>,
     /// Whether the current check has read an unknown value.
     uncertain: Cell<bool>,
     phase: Cell<ValidationPhase>,
@@ -56,7 +56,7 @@ pub(super) struct ViolationCollector<'a> {
 
 impl<'a> ViolationCollector<'a> {
     pub(crate) fn new(
-        unknown: [Option<&'a dyn UnknownValues>; 2],
+        unknown: Revisions<Option<&'a dyn UnknownValues>>,
         fields: FieldClassifier<'a>,
     ) -> Self {
         Self {
@@ -209,7 +209,8 @@ impl<'a> ShootField<'a> {
     }
 
     fn unknown_values(&self) -> Option<&'a dyn UnknownValues> {
-        self.collector.unknown[usize::from(self.is_old)]
+        let Revisions { old, new } = self.collector.unknown;
+        if self.is_old { old } else { new }
     }
 
     /// Follows a dotted path of field names.

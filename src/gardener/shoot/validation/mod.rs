@@ -63,26 +63,35 @@ pub struct ValidationOutcome {
     pub provider_stopped_early: bool,
 }
 
+/// A [`ValidationOutcome`], and the warnings that do not come from the API server.
+pub(super) struct ValidationResult {
+    pub outcome: ValidationOutcome,
+    pub uncertain: Vec<UncertainViolation>,
+    pub hazards: Vec<Hazard>,
+}
+
 /// Runs every phase of the request, including those that the server would not reach.
 #[must_use]
 pub fn validate_shoot(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
-    let (mut outcome, uncertain, _) =
-        validate_in_environment(request, profile, ShootEnvironment::default());
+    let ValidationResult {
+        mut outcome,
+        uncertain,
+        ..
+    } = validate_in_environment(request, profile, ShootEnvironment::default());
     let warnings = uncertain.into_iter().map(|uncertain| uncertain.warning);
     outcome.violations.extend(warnings);
     outcome
 }
 
-/// Like [`validate_shoot`], with the checks that read other objects. Also returns the violations
-/// that an unknown field may void, and the harmful settings that the server accepts.
+/// Like [`validate_shoot`], with the checks that read other objects.
 pub(super) fn validate_in_environment(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
     environment: ShootEnvironment<'_>,
-) -> (ValidationOutcome, Vec<UncertainViolation>, Vec<Hazard>) {
+) -> ValidationResult {
     let collector = request.build_collector();
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
@@ -119,7 +128,11 @@ pub(super) fn validate_in_environment(
         skips_update_rules,
         provider_stopped_early,
     };
-    (outcome, uncertain, hazards::find_hazards(&context))
+    ValidationResult {
+        outcome,
+        uncertain,
+        hazards: hazards::find_hazards(&context),
+    }
 }
 
 fn validate_statically(context: &ValidationContext<'_, '_>) {

@@ -416,11 +416,12 @@ fn report_problem<'a>(
             let advice = suggestion
                 .map(|name| format!("did you mean `{name}`?"))
                 .or(moved);
-            let way_out = unknown.and_then(|field| config.collector.fields.describe_way_out(field));
-            if way_out.is_some() {
+            let workaround =
+                unknown.and_then(|field| config.collector.fields.describe_workaround(field));
+            if workaround.is_some() {
                 release = format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED);
             }
-            help = join_advice(advice, way_out);
+            help = join_advice(advice, workaround);
             "is not a known field"
         }
         ShapeKind::WrongType { expected, found } => {
