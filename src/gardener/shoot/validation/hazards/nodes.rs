@@ -237,7 +237,7 @@ fn flag_throughput<'a>(
         && VOLUME_TYPES_WITHOUT_THROUGHPUT.contains(&volume_type.text())
     {
         let predicate = format!(
-            "is not supported by volume type `{}`, so AWS refuses every new machine of the pool",
+            "is not supported by volume type `{}`, so AWS rejects every new machine of the pool",
             volume_type.text()
         );
         throughput
