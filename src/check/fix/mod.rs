@@ -21,8 +21,8 @@ pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
 use dependencies::{FileDependencies, JobScope};
 use regressions::RegressionIndex;
-pub(crate) use running_versions::is_drift;
 use running_versions::write_running_versions;
+pub(crate) use running_versions::{is_drift, list_aliased_drifts};
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
 
 /// The maximum number of rounds. One fix can enable another.

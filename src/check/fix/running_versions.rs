@@ -3,17 +3,38 @@
 //! These fixes record a fact, so they are made even if they reveal errors, such as a field that the
 //! new minor version forbids. The other fixes then see the right versions.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::selection::finding_key;
+use super::selection::{find_aliased_values, finding_key};
 use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::{FileId, Place, Sources};
 use crate::check::lint::LintOutcome;
 use crate::check::rules::change::version_drift;
 
 pub(crate) fn is_drift(finding: &Finding) -> bool {
     finding.rule == version_drift::RULE.name
+}
+
+/// Lists the running versions that remain unfixed because an alias shares them.
+pub(crate) fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) -> Vec<&'r Finding> {
+    let mut aliased = BTreeMap::new();
+    let mut is_aliased = |Place { file, span }| {
+        let documents = aliased
+            .entry(file)
+            .or_insert_with(|| find_aliased_values(result.sources.get(file).text()));
+        let mut values = documents.iter().flatten();
+        values.any(|value| value.span.range().contains(&span.range().start))
+    };
+    let findings = result.outcome.findings.iter().filter(|finding| {
+        let (file, fix) = (finding.place.file, finding.fix.as_ref());
+        is_drift(finding)
+            && fix.is_some_and(|fix| fix.safe || job.with_unsafe)
+            && job.files.contains(&file)
+            && result.sources.get(file).rendered_from().is_none()
+            && is_aliased(finding.place)
+    });
+    findings.collect()
 }
 
 /// `job` must only have files that can be rewritten.

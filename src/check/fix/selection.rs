@@ -117,13 +117,13 @@ fn is_taken(taken: &BTreeSet<Span>, span: Span) -> bool {
 
 /// An anchored value and its aliases.
 #[derive(Debug)]
-struct AliasedValue {
-    span: Span,
+pub(super) struct AliasedValue {
+    pub span: Span,
     aliases: Vec<Span>,
 }
 
 /// Returns the aliased values of each document.
-fn find_aliased_values(text: &str) -> Vec<Vec<AliasedValue>> {
+pub(super) fn find_aliased_values(text: &str) -> Vec<Vec<AliasedValue>> {
     if !text.contains('&') {
         return Vec::new();
     }

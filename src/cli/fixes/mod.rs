@@ -8,7 +8,7 @@ use std::io;
 use crate::analysis::landscape::InputFile;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::check::fix::{FixJob, FixResult, fix_applied, is_drift};
+use crate::check::fix::{FixJob, FixResult, fix_applied, is_drift, list_aliased_drifts};
 use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::edits::{print_diff, write_source};
 use crate::edit::{FileTexts, find_dropped_comments};
@@ -69,26 +69,17 @@ pub(super) fn run(
     result
 }
 
-/// Explains the drift that remains in plain manifests although it has a fix.
 fn warn_about_anchored_versions(result: &FixResult, job: FixJob<'_>, io: &mut Io<'_>) {
-    let findings = result.outcome.findings.iter();
-    for finding in findings.filter(|finding| is_drift(finding)) {
-        let (place, fix) = (finding.place, finding.fix.as_ref());
-        let source = result.sources.get(place.file);
-        if fix.is_some_and(|fix| fix.safe || job.with_unsafe)
-            && job.files.contains(&place.file)
-            && source.rendered_from().is_none()
-            && source.text().contains('&')
-        {
-            io.complain(&format!(
-                "warning: cannot fix {} of Shoot {}: a YAML anchor shares a version in this \
-                 file; write out its aliases, or edit {}:{} by hand",
-                finding.field,
-                finding.subject.qualified(),
-                source.name(),
-                source.position(place.span.start).line
-            ));
-        }
+    for finding in list_aliased_drifts(result, job) {
+        let source = result.sources.get(finding.place.file);
+        io.complain(&format!(
+            "warning: cannot fix {} of Shoot {}: a YAML anchor shares a version in this file; \
+             write out its aliases, or edit {}:{} by hand",
+            finding.field,
+            finding.subject.qualified(),
+            source.name(),
+            source.position(finding.place.span.start).line
+        ));
     }
 }
 
