@@ -10,11 +10,12 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::ProfileReference;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::Membership;
-use crate::base::yaml::YamlDocument;
+use crate::base::yaml::{NodeId, YamlDocument};
 
 impl<'t> ObjectSpec<'t> {
     pub(super) fn read(kind: ObjectKind, object: Cursor<'t>) -> Self {
@@ -56,6 +57,15 @@ impl<'t> DecodedObject<'t> {
             sizes: OnceLock::new(),
             ..*self
         }
+    }
+
+    pub(crate) fn is_shoot(&self) -> bool {
+        self.object.kind == ObjectKind::Shoot
+    }
+
+    /// The node at a path below the object.
+    pub(crate) fn find_node(&self, path: &FieldPath) -> Option<NodeId> {
+        path.find_node(&self.document.tree, self.object.node)
     }
 
     /// Whether the object comes from an export of the stored state (`--stored`).

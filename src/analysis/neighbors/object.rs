@@ -211,6 +211,16 @@ impl<'a> InputObject<'a> {
         paths
     }
 
+    /// Whether a Namespace or a Project provides this namespace.
+    pub(crate) fn provides_namespace(self, namespace: &str) -> bool {
+        match (self.kind, literal(self.get("spec.namespace"))) {
+            ("Namespace", _) => self.name == namespace,
+            (PROJECT, Some(own)) => own == namespace,
+            (PROJECT, None) => namespace.strip_prefix("garden-") == Some(self.name),
+            _ => false,
+        }
+    }
+
     /// Whether both are plain files in one directory.
     pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
         let (own, other) = (self.source.path(), other.source.path());

@@ -68,6 +68,12 @@ impl Coverage {
 }
 
 impl Assessment<'_> {
+    /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
+    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: String, finding: Finding) {
+        self.summary.record_gap(kind, subject);
+        self.add_findings(Category::Gap, [finding]);
+    }
+
     /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
     /// edited manifest, the API server may never have accepted it.
     pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
@@ -93,28 +99,18 @@ impl Assessment<'_> {
                 self.add_findings(Category::Existing, [finding]);
                 continue;
             }
-            if let Some(coverage) = &mut self.summary.coverage {
-                coverage.extend([RecordedGap {
-                    kind: CoverageGap::UnknownStoredState,
-                    subject,
-                    fails: false,
-                }]);
-            }
             let message = format!("{}, but no stored object has it", finding.message);
-            self.add_findings(Category::Gap, [Finding { message, ..finding }]);
+            let finding = Finding { message, ..finding };
+            self.add_gap(CoverageGap::UnknownStoredState, subject, finding);
         }
     }
 
     pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
         for finding in duplicates.findings {
-            if let Some(coverage) = &mut self.summary.coverage {
-                // It is the error that fails, so the gap must not count as a second problem.
-                coverage.extend([RecordedGap {
-                    kind: CoverageGap::AmbiguousObject,
-                    subject: name_subject(&finding.subject),
-                    fails: false,
-                }]);
-            }
+            // It is the error that fails, so the gap must not count as a second problem.
+            let subject = name_subject(&finding.subject);
+            self.summary
+                .record_gap(CoverageGap::AmbiguousObject, subject);
             let category = match finding.severity {
                 Severity::Error => Category::Error,
                 _ => Category::Gap,

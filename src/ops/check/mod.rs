@@ -21,7 +21,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
-use crate::ops::assessment::{Assessment, Category, LandscapePolicy};
+use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::diff::{
     Comparison, ComparisonStorage, DryRunResult, ParsedRevisions, ServerDryRun, compare_with_base,
 };
@@ -82,8 +82,7 @@ impl ChangeFindings {
         }
         for (name, mut finding) in self.unread_files {
             SourceMap::new(sources).relocate(&mut finding);
-            assessment.summary.record_gap(CoverageGap::UnreadFile, name);
-            assessment.add_findings(Category::Gap, [finding]);
+            assessment.add_gap(CoverageGap::UnreadFile, name, finding);
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);

@@ -175,14 +175,6 @@ fn find_unplaced<'a>(
     changed.filter(|_| manifests.candidates(shoot, reference).is_empty())
 }
 
-/// Whether a Shoot is in the namespace of a Project.
-fn is_member(shoot: InputObject<'_>, project: InputObject<'_>) -> bool {
-    match literal(project.get("spec.namespace")) {
-        Some(namespace) => shoot.namespace == namespace,
-        None => shoot.namespace.strip_prefix("garden-") == Some(project.name),
-    }
-}
-
 /// Finds the changed Projects and registrations.
 fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Vec<Dependency<'a>> {
     let manifests = &neighbors.manifests;
@@ -204,10 +196,11 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
         let old = base.counterpart(object);
         let has_namespace = object.is_readable && literal(object.get("spec.namespace")).is_some();
         for shoot in neighbors.shoots() {
+            let is_member = |project: InputObject<'_>| project.provides_namespace(shoot.namespace);
             let edit = match old {
-                _ if is_member(shoot, object) => edit,
-                Some(old) if is_member(shoot, old) && has_namespace => NeighborEdit::Moved,
-                Some(old) if is_member(shoot, old) => edit,
+                _ if is_member(object) => edit,
+                Some(old) if is_member(old) && has_namespace => NeighborEdit::Moved,
+                Some(old) if is_member(old) => edit,
                 _ => continue,
             };
             found.push(Dependency {

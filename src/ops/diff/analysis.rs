@@ -189,9 +189,17 @@ fn simulate_change<'a>(
     let shadowed =
         shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
     findings.extend(shadowed);
-    findings.extend(neighbors::find_rejections(paired, settings));
+    let by_neighbors = neighbors::find_rejections(paired, settings);
+    findings.extend_from_slice(&by_neighbors);
     if let Some(dry_run) = dry_run {
-        dry_run.review(paired, &changes, exports, settings, &mut findings);
+        dry_run.review(
+            paired,
+            &changes,
+            exports,
+            settings,
+            &by_neighbors,
+            &mut findings,
+        );
     }
     SimulatedChange {
         findings,

@@ -45,3 +45,9 @@ impl FieldEdit {
         old != new && sort(old) == sort(new)
     }
 }
+
+/// Whether a dotted path is one of `fields`, or below one.
+pub(super) fn is_within_any(path: &str, fields: &[&str]) -> bool {
+    let mut suffixes = fields.iter().filter_map(|field| path.strip_prefix(field));
+    suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with('.'))
+}

@@ -11,6 +11,7 @@ use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
+use crate::gardener::apply::field_at;
 use crate::gardener::provider::shoots::FLOATING_POOL;
 use crate::ops::diff::{FieldEdit, ObjectDetails};
 
@@ -136,7 +137,7 @@ pub(super) fn add_field_edits(
         fields: Vec::new(),
     };
     let roots = AUTHORED_FIELDS.map(|path| {
-        let values = items.map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        let values = items.map(|item| field_at(item.cursor(), path));
         (path, values)
     });
     for (path, values) in roots {
@@ -188,8 +189,7 @@ pub(super) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>)
         fields: Vec::new(),
     };
     for path in AUTHORED_FIELDS {
-        let values =
-            Revisions::new(old, new).map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        let values = Revisions::new(old, new).map(|item| field_at(item.cursor(), path));
         finder.find_values(values, path, path);
     }
     finder.fields

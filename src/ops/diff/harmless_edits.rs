@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::base::revisions::Revisions;
 use crate::ops::diff::FieldEdit;
+use crate::ops::diff::edited_value::is_within_any;
 
 /// The domains of the annotations that Gardener, its extensions or a deployer act on.
 const INTERPRETED_DOMAINS: [&str; 6] = [
@@ -65,10 +66,7 @@ pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
             "spec.hibernation.enabled" => new.as_ref().is_none_or(Value::is_boolean),
             // Turning it off releases the edits that are waiting, which are unknown.
             "spec.maintenance.confineSpecUpdateRollout" => *old != Some(Value::Bool(true)),
-            path => HARMLESS_FIELDS.iter().any(|field| {
-                let suffix = path.strip_prefix(field);
-                suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with('.'))
-            }),
+            path => is_within_any(path, &HARMLESS_FIELDS),
         },
     }
 }

@@ -6,17 +6,12 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::base::coverage::MISSING_NAMESPACE;
 use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::stored_coverage::{InputGaps, lacks_namespace, report_gap};
 
 const HELP: &str = "set `metadata.namespace` to the namespace that the Shoot is deployed to";
-
-fn is_shoot(item: &DecodedObject<'_>) -> bool {
-    item.object.kind == ObjectKind::Shoot
-}
 
 /// A Shoot that gains or loses its namespace may well stay the same one. Takes it out of `pairs`,
 /// where it is a deletion and a creation.
@@ -27,7 +22,7 @@ pub(super) fn exclude_unclear_moves(
     let stored: HashSet<_> = exports.iter().map(DecodedObject::key).collect();
     let unpaired = pairs.iter().filter_map(|pair| {
         let is_unpaired = matches!(pair.state, ChangeState::Added | ChangeState::Removed);
-        let shoot = pair.item().filter(|item| is_unpaired && is_shoot(item))?;
+        let shoot = pair.item().filter(|item| is_unpaired && item.is_shoot())?;
         pair.is_selected.then_some((*shoot.object.meta.name, *pair))
     });
     let (mut gaps, mut excluded) = (InputGaps::default(), HashSet::new());
@@ -87,7 +82,7 @@ pub(super) fn find_unplaced_shoots(
         new.items
             .iter()
             .chain(&context.items)
-            .filter(|item| is_shoot(item))
+            .filter(|item| item.is_shoot())
     };
     if shoots().all(lacks_namespace) {
         return Vec::new();
@@ -99,7 +94,7 @@ pub(super) fn find_unplaced_shoots(
         .iter()
         .filter(|pair| pair.is_selected && pair.old.is_none());
     let unplaced = added.filter_map(|pair| pair.new).filter(|item| {
-        is_shoot(item)
+        item.is_shoot()
             && item.object.namespace().is_empty()
             && !stored.contains(*item.object.meta.name)
     });

@@ -9,9 +9,9 @@ use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, PlaceholderValu
 use crate::analysis::messages::{describe_object, join_with_and, truncate_list};
 use crate::base::coverage::{PLACEHOLDER, UNCHANGED_PLACEHOLDER};
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Substitution;
+use crate::ops::diff::edited_value::is_within_any;
 use crate::ops::diff::field_edits::list_value_edits;
 use crate::ops::diff::missing_profiles::MISSING_PROFILE_RULES;
 use crate::ops::diff::objects::ObjectPair;
@@ -96,7 +96,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
     pub(super) fn may_exist(&self, pair: &ObjectPair<'a>) -> bool {
         pair.new.is_none_or(|new| match pair.old {
             None => self.stored.contains(&new.key()),
-            Some(_) => !(is_shoot(new) && new.unread.hides(&"metadata.name".into())),
+            Some(_) => !(new.is_shoot() && new.unread.hides(&"metadata.name".into())),
         })
     }
 
@@ -226,14 +226,14 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             .flatten();
         let edits = edits.map(|edit| remove_subscripts(&edit.path));
         // Labels and annotations are validated one by one.
-        let edits = edits.filter(|edit| !is_within(edit, "metadata"));
+        let edits = edits.filter(|edit| !is_within_any(edit, &["metadata"]));
         let mut edited: Vec<_> = edits.map(|edit| find_group(&edit)).collect();
         edited.sort_unstable();
         edited.dedup();
         let (old_values, new_values) = (KnownValues::new(&before), KnownValues::new(&own));
         let is_read = |value: &PlaceholderValue<'a>| {
             let field = remove_subscripts(&value.path.to_string());
-            is_shoot(new) && edited.iter().any(|group| depends_on(*group, &field))
+            new.is_shoot() && edited.iter().any(|group| depends_on(*group, &field))
         };
         let is_edited_profile = profile.is_some_and(|profile| std::ptr::eq(profile, new));
         let mut relevant: Vec<_> = own.iter().collect();
@@ -260,7 +260,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             );
             (PLACEHOLDER, message, values.first()?.place)
         } else if let Some(replaced) = pair.old.and(before.iter().find(|value| {
-            !is_metadata(value) && new_values.lacks(value) && has_field(new, &value.path)
+            !is_metadata(value) && new_values.lacks(value) && new.find_node(&value.path).is_some()
         })) {
             let message = format!(
                 "{} was a placeholder, so its new value was not compared with the old one",
@@ -278,16 +278,6 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             ..report_gap(code, new, message, PLACEHOLDER_HELP)
         })
     }
-}
-
-fn has_field(item: &DecodedObject<'_>, path: &FieldPath) -> bool {
-    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
-    let node = steps.try_fold(item.object.node, |node, step| step.node(tree, node));
-    node.is_some()
-}
-
-fn is_shoot(item: &DecodedObject<'_>) -> bool {
-    item.object.kind == ObjectKind::Shoot
 }
 
 fn is_metadata(value: &PlaceholderValue<'_>) -> bool {
@@ -340,15 +330,6 @@ fn remove_subscripts(path: &str) -> String {
     let parts = path.split('[');
     let parts = parts.map(|part| part.split_once(']').map_or(part, |(_, rest)| rest));
     parts.collect()
-}
-
-fn is_within(path: &str, outer: &str) -> bool {
-    let rest = path.strip_prefix(outer);
-    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-}
-
-fn is_within_any(path: &str, fields: &[&str]) -> bool {
-    fields.iter().any(|outer| is_within(path, outer))
 }
 
 /// Returns the position of a field's group in [`GROUPS`].

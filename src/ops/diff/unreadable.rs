@@ -130,10 +130,7 @@ impl HiddenObjects {
 fn read_name(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> {
     let name = prefix.clone().field("metadata").field("name");
     let tree = &document.tree;
-    let node = name
-        .steps()
-        .iter()
-        .try_fold(tree.root()?, |node, step| step.node(tree, node))?;
+    let node = name.find_node(tree, tree.root()?)?;
     match tree.value(node) {
         NodeValue::String(name) if !name.is_empty() => Some(name.to_owned()),
         _ => None,

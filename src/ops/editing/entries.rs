@@ -58,8 +58,7 @@ pub(in crate::ops) fn locate_entry<'t>(
 
 /// Returns the node at a path of the object.
 pub(in crate::ops) fn find_node(item: &DecodedObject<'_>, path: &FieldPath) -> Option<NodeId> {
-    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
-    steps.try_fold(item.object.node, |node, step| step.node(tree, node))
+    item.find_node(path)
 }
 
 /// Looks up the version that `entry` refers to.

@@ -73,9 +73,7 @@ impl LandscapeSlips {
         }
         for (version, mut finding) in self.unchecked {
             map.relocate(&mut finding);
-            let gap = CoverageGap::UncheckedPromotion;
-            assessment.summary.record_gap(gap, version);
-            assessment.add_findings(Category::Gap, [finding]);
+            assessment.add_gap(CoverageGap::UncheckedPromotion, version, finding);
         }
     }
 }

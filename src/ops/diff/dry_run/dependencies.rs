@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::topics::{PROVIDER_CONFIG_TOPICS, Reason, list_topics};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::neighbors::object::{InputObject, PROJECT, list_objects, literal};
+use crate::analysis::neighbors::object::{InputObject, PROJECT, list_objects};
 use crate::analysis::neighbors::references::{
     is_registration, list_registered_types, list_required_types,
 };
@@ -133,8 +133,8 @@ impl<'d, 'a> Dependencies<'d, 'a> {
     pub(super) fn find_added_namespace(&self, item: &DecodedObject<'_>) -> Option<String> {
         let namespace = item.object.namespace();
         let mut added = self.others.iter().filter(|other| other.old.is_none());
-        let added = added.find(|other| provides_namespace(other.object, namespace))?;
-        Some(name_other(added.object))
+        let added = added.find(|other| other.object.provides_namespace(namespace))?;
+        Some(name_object(added.object))
     }
 
     /// Names a changed object that a rejection can be about, and whose effect on admission the
@@ -206,15 +206,15 @@ impl<'d, 'a> Dependencies<'d, 'a> {
     }
 
     fn find_other_kind(&self, item: &'a DecodedObject<'a>, reason: &Reason<'_>) -> Option<String> {
-        let shoot = InputObject::from(item);
-        if item.object.kind != ObjectKind::Shoot {
+        if !item.is_shoot() {
             return None;
         }
+        let shoot = InputObject::from(item);
         let mut names = HashSet::new();
         collect_strings(shoot.get("spec"), &mut names);
         let required = list_required_types(shoot);
         let is_used = |other: &InputObject<'a>| match other.kind {
-            PROJECT => provides_namespace(*other, shoot.namespace),
+            PROJECT => other.provides_namespace(shoot.namespace),
             // The Shoot's binding may name any Quota.
             "Quota" => true,
             _ if other.is_neighbor && is_registration(*other) => list_registered_types(*other)
@@ -228,7 +228,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         };
         let others = self.others.iter().filter(|other| other.may_explain(reason));
         let mut others = others.map(|other| other.object);
-        others.find(is_used).map(name_other)
+        others.find(is_used).map(name_object)
     }
 }
 
@@ -242,15 +242,6 @@ fn find_profile_key<'a>(item: &'a DecodedObject<'a>) -> Option<(ObjectKind, &'a 
     Some((kind, namespace.unwrap_or_default(), name))
 }
 
-fn provides_namespace(object: InputObject<'_>, namespace: &str) -> bool {
-    match (object.kind, literal(object.get("spec.namespace"))) {
-        ("Namespace", _) => object.name == namespace,
-        (PROJECT, Some(own)) => own == namespace,
-        (PROJECT, None) => namespace.strip_prefix("garden-") == Some(object.name),
-        _ => false,
-    }
-}
-
 fn collect_strings<'t>(field: Cursor<'t>, out: &mut HashSet<&'t str>) {
     out.extend(*field.optional_string());
     let values = field.map(|_, value| value).value;
@@ -259,10 +250,7 @@ fn collect_strings<'t>(field: Cursor<'t>, out: &mut HashSet<&'t str>) {
     }
 }
 
-fn name_other(object: InputObject<'_>) -> String {
+fn name_object<'a>(object: impl Into<InputObject<'a>>) -> String {
+    let object = object.into();
     format!("{} {}", object.kind, object.qualified())
-}
-
-fn name_object(item: &DecodedObject<'_>) -> String {
-    format!("{} {}", item.object.kind.as_str(), item.object.qualified())
 }

@@ -143,17 +143,18 @@ impl<'s> ServerDryRun<'s> {
         }
     }
 
-    /// `findings` are those of the simulation. `changes` start with the pairs, in the same order.
+    /// `findings` are those of the simulation, including `by_neighbors`. `changes` start with the
+    /// pairs, in the same order.
     pub(super) fn review<'a>(
         &self,
         paired: &PairedRevisions<'a>,
         changes: &[ObjectChange<'a>],
         exports: &'a [DecodedObject<'a>],
         settings: &'a Settings,
+        by_neighbors: &[Finding],
         findings: &mut Vec<Finding>,
     ) {
         let dependencies = Dependencies::new(paired, changes, exports, settings);
-        let by_neighbors = super::neighbors::find_rejections(paired, settings);
         let neighbor_rejections = by_neighbors.iter().map(identify_rejection).collect();
         let pairs = paired.pairs.iter().enumerate();
         for (id, pair) in pairs.filter(|(_, pair)| pair.is_selected_change()) {
@@ -231,7 +232,7 @@ impl ObjectReview<'_, '_> {
                 Ok(self.accept())
             }
             DryRunAnswer::Rejected { reasons } => Ok(self.reject(&reasons)),
-            // Nobody has a role in a namespace that does not exist yet.
+            // A namespace that does not exist yet has no role bindings.
             DryRunAnswer::Forbidden(message) => {
                 match self.dependencies.find_added_namespace(self.item) {
                     Some(namespace) => Ok(self.set_aside(&namespace, &message)),

@@ -12,7 +12,6 @@ use crate::analysis::uses::in_use::has_full_versions;
 use crate::analysis::uses::required_fields::changed_unreadable_field;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
@@ -71,7 +70,7 @@ pub(super) fn plan_shoots<'a>(
     let changed_profiles: ChangedProfiles<'a> = pairs
         .iter()
         .filter_map(ObjectPair::selected_update)
-        .filter(|update| !is_shoot(update.new))
+        .filter(|update| !update.new.is_shoot())
         .map(|update| (update.new.object_id(), update))
         .collect();
     if !changed_profiles.is_empty() {
@@ -127,10 +126,6 @@ pub(super) fn plan_shoots<'a>(
     batches.into_iter().flatten().collect()
 }
 
-fn is_shoot(item: &DecodedObject<'_>) -> bool {
-    item.object.kind == ObjectKind::Shoot
-}
-
 fn build_candidate<'a>(
     item: &'a DecodedObject<'a>,
     manifests: Revisions<Option<&'a DecodedObject<'a>>>,
@@ -180,7 +175,7 @@ fn find_changed_shoots<'a>(
             if let Some(item) = manifests
                 .new
                 .or(manifests.old)
-                .filter(|item| is_shoot(item))
+                .filter(|item| item.is_shoot())
             {
                 let scope = ComparisonScope::Everything;
                 candidates.push(build_candidate(item, manifests, scope, revisions));
@@ -224,7 +219,7 @@ fn find_reached_shoots<'a>(
     let shoots = unchanged.chain(revisions.context.items.iter().map(|item| (item, item)));
     let scope = ComparisonScope::Profile;
     shoots
-        .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
+        .filter(|(_, new)| new.is_shoot() && (changes_settings || resolves_again(new)))
         .map(|(old, new)| {
             build_candidate(new, Revisions::new(Some(old), Some(new)), scope, revisions)
         })

@@ -1,5 +1,7 @@
 //! Finds what happens to objects whose unit changes, even if their manifests do not.
 
+use std::collections::HashMap;
+
 use super::{ObjectForms, ObjectIndex, report};
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
@@ -88,12 +90,15 @@ pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
     }
     let landscapes = Revisions::new(revisions.old, revisions.new);
     let index = ObjectIndex::new(landscapes, revisions.context, exports, sources);
+    let mut context = HashMap::new();
+    for item in &revisions.context.items {
+        context.entry(item.object.owned_key()).or_insert(item);
+    }
     let shoots = handovers.into_iter().filter_map(|handover| {
         let key = &handover.from.member.key;
         // A Shoot that its new unit does not update is among the stored objects by now.
         let forms = index.get(key).or_else(|| {
-            let mut stored = revisions.context.items.iter();
-            let stored = stored.find(|item| item.object.owned_key() == *key);
+            let stored = context.get(key).copied();
             Some(ObjectForms {
                 old: stored,
                 new: handover.to.and(stored),

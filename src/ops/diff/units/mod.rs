@@ -17,10 +17,9 @@ use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::model::path::FieldPath;
 use crate::base::revisions::{Revisions, Side};
+use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
-use crate::base::source::{Sources, Span};
 use crate::base::yaml::YamlDocument;
 use crate::check::apply::KeptFields;
 use crate::gardener::apply::FieldOverlay;
@@ -240,7 +239,9 @@ impl<'a> UnitEffects<'a> {
                 unit.id
             );
             let mut note = report(NOT_APPLIED, new, unit, message);
-            note.place.span = locate_field(new, first).unwrap_or(note.place.span);
+            if let Some(node) = new.find_node(first) {
+                note.place.span = new.document.tree.span(node);
+            }
             self.notes.push(note);
         }
     }
@@ -308,12 +309,6 @@ impl<'a> UnitEffects<'a> {
 /// Returns the kind and namespace. An export that has one such object is taken to have them all.
 fn find_scope<'l>(item: &'l DecodedObject<'_>) -> (&'static str, &'l str) {
     (item.object.kind.as_str(), item.object.namespace())
-}
-
-fn locate_field(item: &DecodedObject<'_>, path: &FieldPath) -> Option<Span> {
-    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
-    let node = steps.try_fold(item.object.node, |node, step| step.node(tree, node))?;
-    Some(tree.span(node))
 }
 
 /// Returns a note about `item` that points to the deployer's object.

@@ -15,9 +15,7 @@ pub(super) fn report_added_shoots(
     index: &ObjectIndex<'_, '_>,
     sources: &Sources,
 ) -> Vec<Finding> {
-    let is_shoot = |item: &DecodedObject<'_>| {
-        item.object.owned_key().is_shoot() && !item.is_stored_state(sources)
-    };
+    let is_shoot = |item: &DecodedObject<'_>| item.is_shoot() && !item.is_stored_state(sources);
     let deploys = |units: &RevisionUnits, item: &DecodedObject<'_>| {
         units.find(&item.object.owned_key()).is_some()
     };
