@@ -23,7 +23,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::impact::{Change, ImpactKind};
-use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
+use crate::base::coverage::{CoverageGap, NOT_APPLIED, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -58,6 +58,9 @@ pub(crate) enum Category {
     Denied,
     /// Part of the change could not be checked.
     Unknown,
+    /// The section of the report for the unknowns and gaps that the deployer does not apply.
+    #[schemars(skip)]
+    NotApplied,
     /// Part of the change was not checked, which only rules out a green verdict.
     #[serde(rename = "unknown")]
     #[schemars(skip)]
@@ -111,6 +114,16 @@ pub(crate) struct AssessedItem<'a> {
     /// Whether it makes the command fail.
     pub fails: bool,
     pub content: ItemContent<'a>,
+}
+
+impl AssessedItem<'_> {
+    /// The section of the report that lists it.
+    pub(crate) fn section(&self) -> Category {
+        match &self.content {
+            ItemContent::Finding(finding) if finding.rule == NOT_APPLIED => Category::NotApplied,
+            _ => self.category,
+        }
+    }
 }
 
 pub(crate) enum ItemContent<'a> {

@@ -112,7 +112,8 @@ pub(super) fn analyze_pairs<'a>(
     };
     let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
     let planned = recreated.exclude_from(pairs);
-    let nodes = NodePlan::new(&planned, compared, exports, &rejected);
+    let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
+    nodes.omit_unapplied_creations(&paired.pairing_gaps.notes);
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, compared);

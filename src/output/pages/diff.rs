@@ -230,6 +230,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
         Category::Risk => ("risks", "mixed"),
         Category::Denied => ("denied", "wrong"),
         Category::Unknown => ("open", "mixed"),
+        Category::NotApplied => ("not-applied", "mixed"),
         Category::Gap => ("gaps", "mixed"),
         Category::Blocker => ("blockers", "mixed"),
         Category::Policy => ("policy", "mixed"),

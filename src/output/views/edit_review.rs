@@ -108,7 +108,12 @@ impl EditReview {
 fn is_problem(section: Category) -> bool {
     matches!(
         section,
-        Category::Error | Category::Risk | Category::Unknown | Category::Gap | Category::Accepted
+        Category::Error
+            | Category::Risk
+            | Category::Unknown
+            | Category::NotApplied
+            | Category::Gap
+            | Category::Accepted
     )
 }
 

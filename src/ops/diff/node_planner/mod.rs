@@ -8,13 +8,16 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
+use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::gardener::nodes::{CauseKind, NodeCause, PoolChange};
 use crate::ops::diff::harmless_edits::has_known_effect;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::units::find_endangered_shoots;
-use crate::ops::diff::{ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootPlan};
+use crate::ops::diff::{
+    ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootEvent, ShootPlan,
+};
 
 /// The profile fields whose only effect is on the nodes of Shoots.
 const PROFILE_FIELDS: [&str; 3] = [
@@ -40,6 +43,19 @@ impl<'a> NodePlan<'a> {
             renamed_shoots: renames::find_renamed_shoots(&shoots, revisions.sources),
             endangered_shoots: find_endangered_shoots(revisions, exports),
             shoots,
+        }
+    }
+
+    /// Removes the pools of the added Shoots that, according to `notes`, no deployer creates.
+    pub(super) fn omit_unapplied_creations(&mut self, notes: &[Finding]) {
+        let unapplied = notes.iter().filter(|note| note.rule == NOT_APPLIED);
+        let unapplied: HashSet<_> = unapplied.map(Finding::subject_id).collect();
+        for shoot in &mut self.shoots {
+            if matches!(shoot.event, ShootEvent::Created)
+                && unapplied.contains(&shoot.item.subject_id())
+            {
+                shoot.pools.clear();
+            }
         }
     }
 

@@ -74,6 +74,7 @@ impl Category {
             Self::Risk => "Risks to running Shoots",
             Self::Denied => "Denied by --deny-impact",
             Self::Unknown => "Could not be checked",
+            Self::NotApplied => "Not applied",
             Self::Gap => "Not checked",
             Self::Blocker => "Existing errors that block the deployment",
             Self::Policy => "This change modifies the check itself",
@@ -97,7 +98,7 @@ impl Category {
         match self {
             Self::Error | Self::Denied => EntryMarker::Failure,
             Self::Risk | Self::Policy | Self::Accepted | Self::Warning => EntryMarker::Warning,
-            Self::Blocker => EntryMarker::Warning,
+            Self::NotApplied | Self::Blocker => EntryMarker::Warning,
             Self::Unknown | Self::Gap => EntryMarker::Unknown,
             Self::Nodes | Self::Unanalyzed | Self::Routine => EntryMarker::Changed,
             Self::Advice | Self::Existing | Self::Note => EntryMarker::Note,

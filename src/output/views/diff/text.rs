@@ -78,7 +78,9 @@ impl ChangeReport {
 fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out: &mut Document) {
     let style = match section {
         Category::Error | Category::Denied => status_style(ReportStatus::Failed),
-        Category::Risk | Category::Unknown => status_style(ReportStatus::Risky),
+        Category::Risk | Category::Unknown | Category::NotApplied => {
+            status_style(ReportStatus::Risky)
+        }
         _ => TextStyle::PLAIN,
     };
     out.line([StyledText::new(section.heading(), style.bold())]);
