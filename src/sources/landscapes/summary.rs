@@ -9,7 +9,7 @@ use crate::sources::landscapes::content::{
     contains_gardener_objects, kinds_in, list_at, names_gardener_kind, parse_documents, string_at,
     strings_in,
 };
-use crate::sources::landscapes::deployers::{DEPLOYERS, Definition, is_source_object};
+use crate::sources::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
 use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// What one file defines.
@@ -38,11 +38,10 @@ impl FileSummary {
             has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
             ..Self::default()
         };
-        let markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
-        let mut markers = markers.chain(&["Generator", "patches"]);
+        let may_be_kustomization = text.contains("Generator") || text.contains("patches");
         let has_values = (text.contains("ConfigMap") || text.contains("Secret"))
             && kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"));
-        if !has_values && !markers.any(|marker| text.contains(marker)) {
+        if !has_values && !may_be_kustomization && !has_deployer_marker(&text) {
             return summary;
         }
         let documents = parse_documents(&text);

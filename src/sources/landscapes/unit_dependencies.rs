@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
 use crate::sources::landscapes::content::parse_documents;
-use crate::sources::landscapes::deployers::{DEPLOYERS, Definition};
+use crate::sources::landscapes::deployers::{Definition, has_deployer_marker};
 use crate::sources::landscapes::loaded::{LoadedUnit, index_units};
 use crate::sources::landscapes::loader::ManifestLoader;
 use crate::sources::repository::{FileTree, is_manifest_name};
@@ -125,8 +125,7 @@ fn list_written(tree: &FileTree, files: Vec<&str>) -> HashSet<(&'static str, Str
     let mut written = HashSet::new();
     for file in files.into_iter().filter(|file| is_manifest_name(file)) {
         let text = tree.read_lossy(file);
-        let mut markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
-        if markers.any(|marker| text.contains(marker)) {
+        if has_deployer_marker(&text) {
             let objects = parse_documents(&text);
             let found = objects
                 .iter()

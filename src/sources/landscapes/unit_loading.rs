@@ -71,9 +71,6 @@ impl ManifestLoader<'_> {
                 unit.defects.extend(problems.defects);
                 *manifest = self.substitute(*manifest, variables);
             }
-            if let Some(text) = unit.policy.rewrite(self.sources.get(manifest.file).text()) {
-                *manifest = self.replace_text(*manifest, text);
-            }
             if !withheld.is_empty() {
                 output.withheld.insert(manifest.file, withheld);
             }

@@ -1,17 +1,30 @@
-//! Turns each field that a deployer does not list into a gap.
+//! Selects and edits the fields of a deployer's objects, and finds those that it does not list.
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use crate::sources::landscapes::content::string_at;
+use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::unit::{GapScope, UnitGap};
 
 /// Returns a gap for each field in the `spec` of `object` that is neither understood nor irrelevant.
-///
+pub(crate) fn find_unknown_fields(object: &Value, file: &str, known: &[&str]) -> Vec<UnitGap> {
+    list_unknown_fields(&object["spec"], known)
+        .into_iter()
+        .map(|(path, value)| unsupported_field(object, file, &path, value))
+        .collect()
+}
+
+/// Returns the path of one field of `value` that is not among the `known` ones.
+pub(crate) fn find_unknown_field(value: &Value, known: &[&str]) -> Option<String> {
+    list_unknown_fields(value, known)
+        .pop()
+        .map(|(path, _)| path)
+}
+
 /// `known` has paths such as `sourceRef.name`, each of which covers everything below it. Lists are
 /// transparent, and the last segment may have alternatives, as in `dependsOn.name|namespace`.
-pub(crate) fn find_unknown_fields(object: &Value, file: &str, known: &[&str]) -> Vec<UnitGap> {
-    let mut gaps = Vec::new();
-    let mut pending = vec![(String::new(), &object["spec"])];
+fn list_unknown_fields<'v>(root: &'v Value, known: &[&str]) -> Vec<(String, &'v Value)> {
+    let mut unknown = Vec::new();
+    let mut pending = vec![(String::new(), root)];
     while let Some((parent, value)) = pending.pop() {
         if let Value::Array(items) = value {
             pending.extend(items.iter().map(|item| (parent.clone(), item)));
@@ -27,16 +40,11 @@ pub(crate) fn find_unknown_fields(object: &Value, file: &str, known: &[&str]) ->
             if known.iter().any(|path| path.starts_with(&prefix)) {
                 pending.push((prefix, value));
             } else if !value.is_null() && !known.iter().any(is_known) {
-                gaps.push(unsupported_field(
-                    object,
-                    file,
-                    &format!("{parent}{key}"),
-                    value,
-                ));
+                unknown.push((format!("{parent}{key}"), value));
             }
         }
     }
-    gaps
+    unknown
 }
 
 /// Returns the gap for the field at `path` in the `spec` of `object`.
@@ -76,6 +84,34 @@ pub(crate) fn select_fields(object: &Value, keys: &[&str]) -> Value {
         }
     }
     selected
+}
+
+/// Adds `items` to the list at `key`. `object` must be a map or null.
+pub(crate) fn append(object: &mut Value, key: &str, items: impl Iterator<Item = Value>) {
+    let existing = list_at(&object[key], "").iter().cloned();
+    let items: Vec<Value> = existing.chain(items).collect();
+    if !items.is_empty() {
+        object[key] = items.into();
+    }
+}
+
+/// Adds `entries` to the map at `key`. `object` must be a map or null.
+pub(crate) fn insert_entries(object: &mut Value, key: &str, entries: Map<String, Value>) {
+    let mut merged = object[key].as_object().cloned().unwrap_or_default();
+    merged.extend(entries);
+    object[key] = merged.into();
+}
+
+/// Merges maps recursively. Anything else in `other` replaces what `values` has.
+pub(crate) fn merge(values: &mut Value, other: &Value) {
+    match (values, other) {
+        (Value::Object(entries), Value::Object(others)) => {
+            for (key, other) in others {
+                merge(entries.entry(key).or_insert(Value::Null), other);
+            }
+        }
+        (values, _) => values.clone_from(other),
+    }
 }
 
 #[cfg(test)]

@@ -112,7 +112,7 @@ pub(crate) struct UnitContext<'c> {
     /// The revision that the change is compared with.
     pub base: Option<&'c FileTree>,
     pub options: &'c RenderOptions,
-    /// The landscape's `variables`, which stand in for those that are not in the repository.
+    /// The landscape's `variables`, which supply the values that are not in the repository.
     pub variables: Option<&'c [(String, String)]>,
     /// Whether a file or directory may lead to Gardener objects, or to values for them.
     pub is_needed: &'c dyn Fn(&str) -> bool,

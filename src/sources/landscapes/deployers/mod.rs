@@ -29,7 +29,7 @@ pub(crate) use unit::{
     UnitPolicy,
 };
 
-pub(crate) const DEPLOYERS: &[&dyn Deployer] = &[
+const DEPLOYERS: &[&dyn Deployer] = &[
     &helmfile::Helmfile,
     &kustomize_charts::KustomizeCharts,
     &flux::Flux,
@@ -40,6 +40,12 @@ pub(crate) const DEPLOYERS: &[&dyn Deployer] = &[
 pub(crate) fn find_configured(source: &ManifestSource) -> Option<&'static dyn Deployer> {
     let mut deployers = DEPLOYERS.iter().copied();
     deployers.find(|deployer| deployer.is_configured_by(source))
+}
+
+/// Returns whether a file is worth parsing for the objects of a deployer.
+pub(crate) fn has_deployer_marker(text: &str) -> bool {
+    let mut markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
+    markers.any(|marker| text.contains(marker))
 }
 
 pub(crate) fn is_source_object(object: &Value) -> bool {

@@ -68,7 +68,7 @@ pub(crate) enum SourceRevision {
     Current,
     /// A tag, a commit or another branch.
     Pinned(Rc<FileTree>),
-    /// One that is not available. The base stands in for it, and the unit needs a gap.
+    /// One that is not available. The base is read instead, and the unit needs a gap.
     Unavailable,
 }
 
@@ -94,11 +94,6 @@ pub(crate) trait UnitPolicy {
 
     /// Returns what is not modelled about how a Gardener object is applied.
     fn find_member_gap(&self, _object: &Value, _key: &OwnedObjectKey) -> Option<UnitGap> {
-        None
-    }
-
-    /// Returns the text of a manifest as the deployer sends it, if that differs.
-    fn rewrite(&self, _text: &str) -> Option<String> {
         None
     }
 

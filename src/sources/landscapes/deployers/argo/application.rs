@@ -9,7 +9,9 @@ use crate::sources::landscapes::deployers::argo::fields;
 use crate::sources::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
 use crate::sources::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
-use crate::sources::landscapes::deployers::fields::{remove_field, select_fields};
+use crate::sources::landscapes::deployers::fields::{
+    find_unknown_field, remove_field, select_fields,
+};
 use crate::sources::landscapes::deployers::interface::SourceContext;
 
 pub(super) const RESOURCES_FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
@@ -94,7 +96,7 @@ fn generate(set: &Value, context: &SourceContext<'_>) -> Vec<Application> {
         remove_field(&mut template, pointer);
     }
     let (syntax, mut applications) = (TemplateSyntax::from_spec(spec), Vec::new());
-    let unknown_field = fields::find_unknown(spec, fields::APPLICATION_SET);
+    let unknown_field = find_unknown_field(spec, fields::APPLICATION_SET);
     let mut runner = GeneratorRunner::new(context, syntax);
     for generator in list_at(spec, "/generators") {
         let sets = runner.run(generator);

@@ -1,9 +1,5 @@
 //! The fields of Argo CD's objects that cpcap models, or that cannot affect a Gardener object.
 
-use serde_json::{Value, json};
-
-use crate::sources::landscapes::deployers::fields::find_unknown_fields;
-
 pub(super) const APPLICATION: &[&str] = &[
     "source|sources|ignoreDifferences",
     "destination.name|server|namespace",
@@ -41,9 +37,3 @@ pub(super) const GENERATOR: &[&str] = &[
     "git.files.path|exclude",
     "matrix.generators",
 ];
-
-/// Returns the path of a field of `value` that is not among the `known` ones.
-pub(super) fn find_unknown(value: &Value, known: &[&str]) -> Option<String> {
-    let gap = find_unknown_fields(&json!({"spec": value}), "", known).pop()?;
-    gap.cause[1].as_str().map(str::to_owned)
-}

@@ -13,6 +13,7 @@ use crate::sources::landscapes::deployers::argo::template::{
     Parameters, TemplateFiller, TemplateSyntax, format_scalar,
 };
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::deployers::fields::{find_unknown_field, merge};
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::deployers::unit::SourceRevision;
 use crate::sources::repository::{is_hidden, is_within, split_path};
@@ -49,7 +50,7 @@ impl<'r> GeneratorRunner<'r> {
     /// A generator that cannot run yields one empty set, so that the rest of the template still
     /// shows which paths are concerned.
     pub(crate) fn run(&mut self, generator: &Value) -> Vec<ParameterSet> {
-        if let Some(field) = fields::find_unknown(generator, fields::GENERATOR) {
+        if let Some(field) = find_unknown_field(generator, fields::GENERATOR) {
             self.unknown.get_or_insert(Unknown::Generator(field));
         }
         let merged = list_at(generator, "/merge/generators");
@@ -221,7 +222,9 @@ impl<'r> GeneratorRunner<'r> {
                         "has a matrix whose generators set one parameter to different values",
                     ));
                 }
-                overwrite(&mut inner.parameters, &outer.parameters);
+                for (key, value) in &outer.parameters {
+                    merge(inner.parameters.entry(key).or_insert(Value::Null), value);
+                }
                 inner.files.extend_from_slice(&outer.files);
                 sets.push(inner);
             }
@@ -293,16 +296,6 @@ fn flatten(key: &str, value: &Value, flat: &mut Parameters) {
             }
         }
         scalar => drop(flat.insert(key.to_owned(), format_scalar(scalar).into())),
-    }
-}
-
-/// Merges nested maps. `winner` takes precedence.
-fn overwrite(target: &mut Parameters, winner: &Parameters) {
-    for (key, value) in winner {
-        match (target.get_mut(key), value) {
-            (Some(Value::Object(target)), Value::Object(winner)) => overwrite(target, winner),
-            _ => drop(target.insert(key.clone(), value.clone())),
-        }
     }
 }
 

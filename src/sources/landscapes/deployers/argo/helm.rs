@@ -4,14 +4,14 @@ use serde_json::Value;
 
 use crate::base::config::file::HelmRelease;
 use crate::sources::landscapes::content::{list_at, string_at, strings_in};
-use crate::sources::landscapes::deployers::argo::patterns::{PathPattern, has_wildcard};
+use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
 use crate::sources::landscapes::deployers::argo::template::format_scalar;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::interface::UnitContext;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::render::RenderJob;
-use crate::sources::repository::{FileTree, join_path};
+use crate::sources::repository::{FileTree, is_pattern, join_path};
 
 /// An item of `valueFiles` or `fileParameters`.
 pub(super) struct FileReference<'a> {
@@ -158,14 +158,14 @@ impl HelmJobBuilder<'_> {
         let tree = revision
             .as_ref()
             .map_or(self.tree, |revision| self.context.tree_at(revision));
-        let is_pattern = has_wildcard(&path) && !tree.contains(&path);
-        let mut paths = tree.files_in(if is_pattern { "" } else { &path });
+        let is_glob = is_pattern(&path) && !tree.contains(&path);
+        let mut paths = tree.files_in(if is_glob { "" } else { &path });
         let pattern = PathPattern::recursive(&path);
-        paths.retain(|file| *file == path || is_pattern && pattern.matches(file));
+        paths.retain(|file| *file == path || is_glob && pattern.matches(file));
         if paths.is_empty() && !may_be_missing {
             self.missing.get_or_insert(path);
         }
-        paths.retain(|file| !is_pattern || !named.iter().any(|name| name == file));
+        paths.retain(|file| !is_glob || !named.iter().any(|name| name == file));
         let is_elsewhere = !std::ptr::eq(tree, self.tree);
         if is_elsewhere && std::ptr::eq(tree, self.context.source.tree) {
             self.copied.extend(paths.iter().copied().map(str::to_owned));

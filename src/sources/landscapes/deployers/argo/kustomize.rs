@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 
 use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero};
+use crate::sources::landscapes::deployers::fields::{append, insert_entries};
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::render::{RenderJob, RenderOptions};
 use crate::sources::repository::FileTree;
@@ -37,27 +38,22 @@ fn edit(kustomization: &mut Value, source: &ApplicationSource<'_>) {
             kustomization[key] = settings[key].clone();
         }
     }
-    let mut labels = Vec::new();
+    for key in ["patches", "components"] {
+        append(
+            kustomization,
+            key,
+            list_at(&settings[key], "").iter().cloned(),
+        );
+    }
     if let Some(entries) = settings["commonLabels"].as_object() {
         let expand = |(key, value): (&String, &Value)| {
             let value = source.expand_variables(string_at(value, ""));
             (key.clone(), Value::from(value))
         };
-        labels.push(json!({"pairs": entries.iter().map(expand).collect::<Map<_, _>>()}));
-    }
-    for (key, items) in [
-        ("patches", list_at(settings, "/patches")),
-        ("components", list_at(settings, "/components")),
-        ("labels", &labels),
-    ] {
-        if !items.is_empty() {
-            kustomization[key] = [list_at(&kustomization[key], ""), items].concat().into();
-        }
+        let labels = json!({"pairs": entries.iter().map(expand).collect::<Map<_, _>>()});
+        append(kustomization, "labels", std::iter::once(labels));
     }
     if let Some(annotations) = settings["commonAnnotations"].as_object() {
-        let existing = kustomization["commonAnnotations"].as_object();
-        let mut merged = existing.cloned().unwrap_or_default();
-        merged.extend(annotations.clone());
-        kustomization["commonAnnotations"] = merged.into();
+        insert_entries(kustomization, "commonAnnotations", annotations.clone());
     }
 }

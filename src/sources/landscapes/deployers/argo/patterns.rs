@@ -5,10 +5,6 @@ use glob::{MatchOptions, Pattern};
 /// Limits the patterns that `{a,b}` expands to.
 const MAX_ALTERNATIVES: usize = 1024;
 
-pub(super) fn has_wildcard(pattern: &str) -> bool {
-    pattern.contains(['*', '?', '['])
-}
-
 /// A compiled pattern. An invalid one matches nothing.
 pub(super) struct PathPattern {
     alternatives: Vec<Pattern>,

@@ -10,7 +10,7 @@ use crate::sources::landscapes::helm::CHART_FILE;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::repository::{FileTree, join_path};
 
-/// Stands in for the ID of the commit, which does not exist before the merge.
+/// A placeholder for the ID of the commit, which does not exist before the merge.
 const COMMIT: &str = "abcdefabcdefabcdefabcdefabcdefabcdefabcd";
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -10,14 +10,14 @@ use crate::sources::landscapes::content::{
 };
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::{
-    find_unknown_fields, select_fields, unsupported_field,
+    append, find_unknown_fields, select_fields, unsupported_field,
 };
 use crate::sources::landscapes::deployers::flux::apply::{
     KustomizationPolicy, describe_kustomization,
 };
 use crate::sources::landscapes::deployers::flux::artifact::{Artifact, LINK, artifact_path};
 use crate::sources::landscapes::deployers::flux::patches::{
-    add_common_metadata, append, inline_patch, list_patches, may_patch_gardener, selects,
+    add_common_metadata, inline_patch, list_patches, may_patch_gardener, selects,
 };
 use crate::sources::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
 use crate::sources::landscapes::deployers::flux::values::add_variables;

@@ -6,6 +6,7 @@ use crate::base::model::object::ObjectKind;
 use crate::sources::landscapes::content::{
     list_at, names_gardener_kind, parse_documents, string_at,
 };
+use crate::sources::landscapes::deployers::fields::{append, insert_entries};
 use crate::sources::landscapes::variables::SUBSTITUTE_KEY;
 
 /// `patches`, and the older fields that it replaces.
@@ -55,14 +56,6 @@ pub(super) fn may_patch_gardener(patch: &Value) -> bool {
             .any(|known| strsim::osa_distance(known.as_str(), kind) <= 1)
 }
 
-pub(super) fn append(kustomization: &mut Value, field: &str, items: impl Iterator<Item = Value>) {
-    let existing = list_at(&kustomization[field], "").iter().cloned();
-    let items: Vec<Value> = existing.chain(items).collect();
-    if !items.is_empty() {
-        kustomization[field] = items.into();
-    }
-}
-
 /// Makes a kustomization add `commonMetadata`. Flux does that after the substitution, which it
 /// therefore cannot turn off.
 pub(super) fn add_common_metadata(kustomization: &mut Value, metadata: &Value) {
@@ -74,10 +67,7 @@ pub(super) fn add_common_metadata(kustomization: &mut Value, metadata: &Value) {
     let labels = read("labels").map(|pairs| json!({"pairs": pairs}));
     append(kustomization, "labels", labels.into_iter());
     if let Some(annotations) = read("annotations") {
-        let existing = kustomization["commonAnnotations"].as_object();
-        let mut merged = existing.cloned().unwrap_or_default();
-        merged.extend(annotations);
-        kustomization["commonAnnotations"] = merged.into();
+        insert_entries(kustomization, "commonAnnotations", annotations);
     }
 }
 

@@ -7,12 +7,12 @@ use crate::base::config::file::HelmRelease;
 use crate::sources::landscapes::content::{list_at, parse_documents, string_at, strings_in};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::{
-    find_unknown_fields, select_fields, unsupported_field,
+    append, find_unknown_fields, select_fields, unsupported_field,
 };
 use crate::sources::landscapes::deployers::flux::apply::{ReleasePolicy, describe_release};
 use crate::sources::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
 use crate::sources::landscapes::deployers::flux::patches::{
-    add_common_metadata, append, inline_patch, list_patches,
+    add_common_metadata, inline_patch, list_patches,
 };
 use crate::sources::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
 use crate::sources::landscapes::deployers::flux::values::add_values;

@@ -1,6 +1,8 @@
-//! Merges Helm values as helm-controller does, including those with a `targetPath`.
+//! Assigns the Helm values that have a `targetPath`, as helm-controller does.
 
 use serde_json::{Value, json};
+
+use crate::sources::landscapes::deployers::fields::merge;
 
 const MAX_DEPTH: usize = 30;
 const MAX_INDEX: usize = 65_536;
@@ -14,18 +16,6 @@ enum Segment {
 pub(super) struct Assignment {
     path: Vec<Segment>,
     value: Value,
-}
-
-/// Merges maps recursively. Anything else in `other` replaces what `values` has.
-pub(super) fn merge(values: &mut Value, other: &Value) {
-    match (values, other) {
-        (Value::Object(entries), Value::Object(others)) => {
-            for (key, other) in others {
-                merge(entries.entry(key).or_insert(Value::Null), other);
-            }
-        }
-        (values, _) => values.clone_from(other),
-    }
 }
 
 impl Assignment {
