@@ -40,7 +40,7 @@ impl ManifestLoader<'_> {
                     self.find_missing_target(deployer, &head_inventory, search);
                 }
                 let listed = &self.cache.listed_releases;
-                if listed.mirror(deployer, revision.is_head, &head_inventory) {
+                if listed.mirror(deployer, revision.side(), &head_inventory) {
                     continue;
                 }
                 if !(is_read && deployer.kind.is_rendered() && !deployer.targets.is_empty()) {

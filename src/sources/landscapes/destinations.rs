@@ -48,10 +48,7 @@ impl ManifestLoader<'_> {
             known.file.clone_from(&unit.file);
             let texts = loaded.manifests.iter();
             let texts = texts.map(|input| self.sources.get(input.file).text().to_owned());
-            match revision.is_head {
-                true => known.new.extend(texts),
-                false => known.old.extend(texts),
-            }
+            known.texts[revision.side()].extend(texts);
             if is_selected {
                 names.push((destination, unit.file.clone()));
                 result.extend(&loaded);
@@ -75,12 +72,12 @@ impl ManifestLoader<'_> {
     /// Reports the destinations that the sources lead to, but that none of them selects.
     pub(crate) fn find_unselected_destinations(&mut self) {
         for (name, known) in std::mem::take(&mut self.cache.destinations) {
-            if !known.is_selected && !known.new.is_empty() {
+            if !known.is_selected && !known.texts.new.is_empty() {
                 let problem = format!("deploys to `{name}`, which belongs to no landscape");
                 let help = format!(
                     "add one with the source `argo-cd: {{path: PATH, destination: {name}}}`"
                 );
-                self.add_gap(&known.file, &problem, &help, known.old != known.new);
+                self.add_gap(&known.file, &problem, &help, known.texts.is_changed());
             }
         }
     }

@@ -8,7 +8,9 @@ use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
 use crate::sources::landscapes::deployers::{Definition, Deployer};
 use crate::sources::landscapes::error::SourceError;
-use crate::sources::landscapes::installations::{RootOutput, find_separate_roots};
+use crate::sources::landscapes::installations::{
+    RootOutput, find_separate_roots, list_object_units,
+};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::loaded::LoadedSources;
@@ -289,12 +291,7 @@ impl ManifestLoader<'_> {
             .filter(|roots| roots.len() > 1)
             .flatten()
             .collect();
-        let has_objects = |loaded: &LoadedSources| {
-            loaded
-                .units
-                .iter()
-                .any(|unit| !unit.apply.members.is_empty())
-        };
+        let has_objects = |loaded: &LoadedSources| list_object_units(loaded).next().is_some();
         let destinations: Vec<&str> = roots
             .iter()
             .filter(|(root, sides)| root.starts_with(DESTINATION) && sides.iter().any(has_objects))

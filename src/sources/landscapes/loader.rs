@@ -15,7 +15,7 @@ use crate::base::config::file::NAME;
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::GROUP;
-use crate::base::revisions::Side;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::units::LandscapeUnits;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::host::paths::matches_patterns;
@@ -201,8 +201,7 @@ pub(super) struct DestinationUse {
     pub file: String,
     pub is_selected: bool,
     /// The texts of its manifests.
-    pub old: BTreeSet<String>,
-    pub new: BTreeSet<String>,
+    pub texts: Revisions<BTreeSet<String>>,
 }
 
 /// Identifies the output of a job in any revision.
@@ -266,10 +265,14 @@ impl<'a> ManifestLoader<'a> {
         &self.base.unwrap_or(self.head).origin
     }
 
-    /// Returns whether a revision has another tree than the head or base that it stands for.
+    /// Returns the head or the base itself, even if a deployer reads another tree in its place.
+    fn unpin(&self, revision: Revision<'_>) -> Revision<'a> {
+        let base = self.base_revision().filter(|_| !revision.is_head);
+        base.unwrap_or(self.head_revision())
+    }
+
     fn is_pinned(&self, revision: Revision<'_>) -> bool {
-        let own = self.base.filter(|_| !revision.is_head).unwrap_or(self.head);
-        !std::ptr::eq(revision.tree, own)
+        !std::ptr::eq(revision.tree, self.unpin(revision).tree)
     }
 
     /// Without a base revision, every file counts as changed.
@@ -695,13 +698,9 @@ impl<'a> ManifestLoader<'a> {
         let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(revision.tree));
         let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
         let mut files = Vec::new();
-        let current = self
-            .base_revision()
-            .filter(|_| !revision.is_head)
-            .unwrap_or(self.head_revision());
         for path in paths.filter(|path| seen.insert(*path)) {
             let revision = if job.definitions.contains(path) {
-                current
+                self.unpin(revision)
             } else {
                 revision
             };

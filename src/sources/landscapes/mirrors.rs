@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::config::file::{HelmRelease, ManifestSource};
+use crate::base::revisions::{Revisions, Side};
 use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::helm::CHART_FILE;
 use crate::sources::landscapes::inventory::SourceInventory;
@@ -11,21 +12,13 @@ use crate::sources::repository::{FileTree, join_path};
 
 /// The `helm` sources of both revisions, with paths from the root.
 #[derive(Default)]
-pub(super) struct ListedReleases {
-    old: Vec<HelmRelease>,
-    new: Vec<HelmRelease>,
-}
+pub(super) struct ListedReleases(Revisions<Vec<HelmRelease>>);
 
 impl ListedReleases {
     /// `directory` has the configuration file.
-    pub(crate) fn add(&mut self, is_head: bool, directory: &str, release: &HelmRelease) {
+    pub(crate) fn add(&mut self, side: Side, directory: &str, release: &HelmRelease) {
         let resolve = |path: &String| join_path(directory, path).unwrap_or_default();
-        let releases = if is_head {
-            &mut self.new
-        } else {
-            &mut self.old
-        };
-        releases.push(HelmRelease {
+        self.0[side].push(HelmRelease {
             chart: resolve(&release.chart),
             values: release.values.iter().map(resolve).collect(),
             ..release.clone()
@@ -37,23 +30,23 @@ impl ListedReleases {
     pub(crate) fn mirror(
         &self,
         definition: &Definition,
-        is_head: bool,
+        side: Side,
         head: &SourceInventory,
     ) -> bool {
+        let Revisions { old, new } = &self.0;
         let is_in = |listed: &[HelmRelease], own: &HelmRelease| {
             listed.iter().any(|other| is_mirror(other, own))
         };
         let is_deployed = |own: &HelmRelease| {
             let mut releases = head.deployers.iter().flat_map(|other| &other.releases);
-            releases
-                .any(|other| other == own || is_in(&self.new, other) && has_same_files(other, own))
+            releases.any(|other| other == own || is_in(new, other) && has_same_files(other, own))
         };
         let mut targets = definition.targets.iter();
         !definition.releases.is_empty()
             && targets.all(|path| definition.releases.iter().any(|own| own.chart == *path))
-            && definition.releases.iter().all(|own| match is_head {
-                true => is_in(&self.new, own),
-                false => is_in(&self.old, own) && (!is_in(&self.new, own) || is_deployed(own)),
+            && definition.releases.iter().all(|own| match side {
+                Side::New => is_in(new, own),
+                Side::Old => is_in(old, own) && (!is_in(new, own) || is_deployed(own)),
             })
     }
 }

@@ -57,7 +57,7 @@ impl ManifestLoader<'_> {
                 ManifestSource::Helm(release) => {
                     self.cache
                         .listed_releases
-                        .add(revision.is_head, directory, release);
+                        .add(revision.side(), directory, release);
                     let job = self.helm_job(revision, directory, release, is_adoption);
                     let release = job.release_id();
                     let manifests = self.render(revision, job);
