@@ -33,6 +33,17 @@ pub(super) struct LoadedUnit {
 }
 
 impl LoadedUnit {
+    /// A unit whose manifests are not tracked.
+    pub(crate) fn without_output(apply: ApplyUnit, file: String) -> Self {
+        Self {
+            apply,
+            file,
+            gaps: Vec::new(),
+            manifests: Vec::new(),
+            children: Vec::new(),
+        }
+    }
+
     /// Whether it deploys Gardener objects, or deployer objects that may lead to them.
     pub(crate) fn has_objects(&self) -> bool {
         !self.apply.members.is_empty() || !self.children.is_empty()
