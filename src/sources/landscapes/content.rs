@@ -7,7 +7,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
 use crate::base::source::{Source, Sources};
-use crate::base::yaml;
+use crate::base::yaml::{self, YamlDocument};
 use crate::sources::repository::split_path;
 
 /// The kind, namespace and name of a Gardener object.
@@ -94,7 +94,7 @@ pub(super) fn contains_gardener_objects(text: &str) -> bool {
         let is_object = |content: &DocumentContent<'_>| {
             matches!(content, DocumentContent::Object(_)) || content.may_be_ours()
         };
-        let has_object = |document: &yaml::YamlDocument<'_>| match document.readable() {
+        let has_object = |document: &YamlDocument<'_>| match document.readable() {
             true => classify_document(&document.tree, text)
                 .iter()
                 .any(is_object),
@@ -107,6 +107,48 @@ pub(super) fn contains_gardener_objects(text: &str) -> bool {
     let mut sources = Sources::default();
     let file = sources.add(Source::new("", text));
     !extract_manifests(InputFile { file, fault: None }, &mut sources).is_empty()
+}
+
+/// Returns whether a valid document of any kind of file is a Gardener object, or a list of them.
+pub(crate) fn has_object_document(text: &str) -> bool {
+    let is_object = |document: &YamlDocument<'_>| is_object_document(document, text);
+    text.contains(GROUP) && yaml::read(text).iter().any(is_object)
+}
+
+fn is_object_document(document: &YamlDocument<'_>, text: &str) -> bool {
+    let is_object = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Object(_));
+    document.readable()
+        && classify_document(&document.tree, text)
+            .iter()
+            .any(is_object)
+}
+
+/// Returns whether a document that is no Kubernetes object holds a Gardener object, as the maps
+/// that Jsonnet writes do.
+pub(crate) fn has_nested_object(text: &str) -> bool {
+    let hides_object = |document: &YamlDocument<'_>| {
+        let tree = &document.tree;
+        tree.root().is_some_and(|root| {
+            document.readable()
+                && tree.get(root, "kind").is_none()
+                && !is_object_document(document, text)
+                && has_object_value(&tree.to_json(root))
+        })
+    };
+    text.contains(GROUP) && yaml::read(text).iter().any(hides_object)
+}
+
+fn has_object_value(value: &Value) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(has_object_value),
+        Value::Object(entries) => {
+            let is_object = string_at(value, "/apiVersion").starts_with(GROUP)
+                && ObjectKind::from_name(string_at(value, "/kind")).is_some()
+                && entries.contains_key("spec");
+            is_object || entries.values().any(has_object_value)
+        }
+        _ => false,
+    }
 }
 
 /// Returns whether a template, patch or patch target has a `kind` that cpcap validates. Comments do

@@ -52,6 +52,7 @@ mod walk;
 mod withdrawn;
 mod workspace;
 
+pub(crate) use content::{has_nested_object, has_object_document};
 pub(crate) use globs::SourcePattern;
 pub(crate) use loader::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;

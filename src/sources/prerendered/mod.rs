@@ -1,17 +1,19 @@
 //! Loads two revisions that the user's own tool has rendered: `check --rendered OLD NEW`.
 
 mod arguments;
-mod content;
 mod pairing;
 
 use std::path::{Path, PathBuf};
 
+use crate::base::model::object::GROUP;
 use crate::base::source::{Sources, Substitution};
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::ChangeReview;
 use crate::sources::flags::InputArgs;
 use crate::sources::inputs;
-use crate::sources::landscapes::{LandscapeManifests, find_added_suppressions};
+use crate::sources::landscapes::{
+    LandscapeManifests, find_added_suppressions, has_nested_object, has_object_document,
+};
 use crate::sources::reader::InputReader;
 use crate::sources::runner::RevisionManifests;
 
@@ -87,7 +89,7 @@ fn read_output(
     }
     for input in &files {
         let mut source = sources.get(input.file).clone();
-        if content::has_nested_object(source.text()) {
+        if has_nested_object(source.text()) {
             return Err(CliError::input(format!(
                 "--rendered: {} has a Gardener object inside another value; write the objects as \
                  YAML documents or as a `List`",
@@ -114,7 +116,14 @@ fn list_search_paths(directory: &Path, limit: u64, cwd: &Path) -> Vec<PathBuf> {
     let files = inputs::find_files(directory, cwd).unwrap_or_default();
     let is_manifest = |path: &Path| {
         let bytes = inputs::read_path(path, limit);
-        bytes.is_ok_and(|bytes| content::is_manifest(path, &String::from_utf8_lossy(&bytes)))
+        bytes.is_ok_and(|bytes| {
+            let text = String::from_utf8_lossy(&bytes);
+            // A file with another extension may be a log or a script that only quotes an object.
+            match path.extension() {
+                Some(_) => has_object_document(&text),
+                None => text.contains(GROUP),
+            }
+        })
     };
     let mut paths = Vec::new();
     for (name, path) in &files {
