@@ -20,21 +20,16 @@ use crate::sources::repository::{
     FileTree, Origin, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
 
-/// The extensions of files that another tool turns into manifests.
-const TEMPLATE_EXTENSIONS: [&str; 12] = [
-    "cue",
-    "envsubst",
-    "gotmpl",
-    "j2",
-    "jinja",
-    "jsonnet",
-    "libsonnet",
-    "template",
-    "tf",
-    "tftpl",
-    "tmpl",
-    "tpl",
+/// The extensions of files in which another tool replaces text to get a manifest.
+const TEMPLATE_EXTENSIONS: [&str; 8] = [
+    "envsubst", "gotmpl", "j2", "jinja", "template", "tftpl", "tmpl", "tpl",
 ];
+/// The extensions of programs that compute manifests. Their code can happen to be valid YAML.
+const PROGRAM_EXTENSIONS: [&str; 4] = ["cue", "jsonnet", "libsonnet", "tf"];
+
+pub(super) fn is_text_template(path: &str) -> bool {
+    TEMPLATE_EXTENSIONS.contains(&path.rsplit('.').next().unwrap_or_default())
+}
 
 #[derive(Default)]
 pub(super) struct SourceInventory {
@@ -98,7 +93,8 @@ impl SourceInventory {
             }
             if !(is_kustomization
                 || is_manifest_name(file)
-                || TEMPLATE_EXTENSIONS.contains(&extension))
+                || is_text_template(file)
+                || PROGRAM_EXTENSIONS.contains(&extension))
             {
                 continue;
             }

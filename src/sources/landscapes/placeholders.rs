@@ -9,6 +9,7 @@ use crate::base::model::object::{DocumentContent, GROUP, classify_document};
 use crate::base::source::Substitution;
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::content::{is_documentation, names_gardener_kind};
+use crate::sources::landscapes::inventory::is_text_template;
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
 use crate::sources::repository::FileTree;
 
@@ -152,7 +153,7 @@ impl ManifestLoader<'_> {
             let has_output = tree.contains(output) || tree.contains(&format!("{output}.yaml"));
             !has_output && (!tree.contains(path) || has_only_objects(&tree.read_lossy(path)))
         };
-        is_plain(self.head) && self.base.is_none_or(is_plain)
+        is_text_template(path) && is_plain(self.head) && self.base.is_none_or(is_plain)
     }
 }
 
