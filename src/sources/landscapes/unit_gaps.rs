@@ -53,10 +53,18 @@ impl ManifestLoader<'_> {
 
     fn report_unit_gaps(&mut self, old: &[Rc<LoadedUnit>], new: &[Rc<LoadedUnit>]) {
         let (old_units, new_units) = (index_units(old), index_units(new));
+        let mut noted = HashSet::new();
         for unit in new {
             let previous = old_units.get(&unit.apply.id).copied();
             for gap in &unit.gaps {
-                self.report_unit_gap(gap, unit, previous, true);
+                // Without a change to compare, the user still needs to know what was not evaluated.
+                if self.base.is_some() || !matches!(gap.scope, GapScope::Objects | GapScope::Cause)
+                {
+                    self.report_unit_gap(gap, unit, previous, true);
+                } else if !self.is_excluded(&gap.file) && noted.insert((&gap.file, &gap.problem)) {
+                    let message = format!("{} {}", self.display_name(&gap.file), gap.problem);
+                    self.add_note(&gap.file, UNRENDERED, message, &gap.help);
+                }
             }
         }
         for unit in old {
@@ -128,10 +136,6 @@ impl ManifestLoader<'_> {
             None => has_objects(unit),
         };
         let is_blocking = match &gap.scope {
-            GapScope::Objects if self.base.is_none() => {
-                let message = format!("{} {}", self.display_name(&gap.file), gap.problem);
-                return self.add_note(&gap.file, UNRENDERED, message, &gap.help);
-            }
             GapScope::Objects => is_edited && has_objects(unit) || changes_objects(),
             GapScope::Member(key) => {
                 is_head
