@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
+use crate::analysis::landscape::export::is_export;
 use crate::analysis::landscape::pairing::ObjectKey;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
 use crate::analysis::source_map::SourceMap;
@@ -14,6 +15,9 @@ use crate::ops::changed_files::{Definitions, RepeatedManifest};
 const DUPLICATE_OBJECT: &str = "check/duplicate-object";
 const IDENTICAL: &str = "with the same contents";
 const DIFFERENT: &str = "with different contents";
+const EXPORTED: &str = "here and in an export that is read as a manifest";
+const EXPORTED_HELP: &str =
+    "name the export under `stored` in .cpcap.yaml, so that the change is checked against it";
 const IDENTICAL_HELP: &str =
     "rename the copy or remove it; otherwise it adds no Shoot, and two sources own the same one";
 const DIFFERENT_HELP: &str =
@@ -72,9 +76,12 @@ impl Duplicates {
         }
         let names: BTreeSet<&str> = changed.items.iter().map(|item| item.key().2).collect();
         let new = parse_mentioning(&definitions.new, &names, sources);
-        let new = Landscape::new(&new);
-        let mut new = group_definitions(&new, sources);
+        let objects = Landscape::new(&new);
+        let mut new = group_definitions(&objects, sources);
         new.retain(|_, items| items.iter().any(|item| !in_base.contains(&item.file)));
+        if sources.deployment().exports.is_empty() {
+            duplicates.find_exported_copy(&objects, &new, sources);
+        }
         let mut neighbors = all.to_vec();
         neighbors.retain(|other| other.name != own.name && !own.shared_exports(*other).is_empty());
         if new.values().all(|items| items.len() == 1) && neighbors.is_empty() {
@@ -94,6 +101,31 @@ impl Duplicates {
     /// Whether a changed file has nothing but second definitions that are errors.
     pub(crate) fn is_rejected(&self, file: FileId) -> bool {
         self.remaining.get(&file) == Some(&0)
+    }
+
+    /// An export among the manifests keeps its own copies, so the change does not reach its Shoots.
+    fn find_exported_copy(
+        &mut self,
+        objects: &Landscape<'_>,
+        changed: &DefinitionsByKey<'_>,
+        sources: &Sources,
+    ) {
+        let mut copies = objects.all().into_iter().filter(|copy| is_stored(copy));
+        let found = copies.find_map(|copy| {
+            let item = changed.get(&copy.key())?[0];
+            is_export(copy.text.as_bytes()).then_some((item, copy))
+        });
+        if let Some((item, copy)) = found {
+            let duplicate = Duplicate {
+                item,
+                place: item.name_at(),
+                other: copy.name_at(),
+                detail: EXPORTED,
+                help: EXPORTED_HELP,
+                fails: false,
+            };
+            self.add(&duplicate, sources);
+        }
     }
 
     fn compare_within(
@@ -341,14 +373,9 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
         let is_templated = [namespace, name]
             .iter()
             .any(|text| text.contains(['{', '$', '<']));
-        let is_stored = item
-            .cursor()
-            .field("metadata")
-            .field("resourceVersion")
-            .is_set();
         if !(name.is_empty()
             || is_templated
-            || is_stored
+            || is_stored(item)
             || item.hides_key()
             || item.source.embedding.is_some()
             || sources
@@ -360,6 +387,11 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
         }
     }
     groups
+}
+
+fn is_stored(item: &DecodedObject<'_>) -> bool {
+    let metadata = item.cursor().field("metadata");
+    metadata.field("resourceVersion").is_set()
 }
 
 fn count_variants(items: &[&DecodedObject<'_>]) -> usize {
