@@ -324,8 +324,8 @@ impl EditCommand {
             SourceEditError::SideEffect {
                 is_selected: false, ..
             } => {
-                "omit --landscape and any paths to edit every landscape that shares the source, \
-                 or make the edit by hand"
+                "select every landscape that shares the source: omit --landscape, and pass the \
+                 paths of all of them or no path. Otherwise make the edit by hand"
             }
             SourceEditError::SideEffect { .. } if self.edit_all => {
                 "if --profile excludes a profile that shares the source, omit it; otherwise make \
