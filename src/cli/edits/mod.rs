@@ -198,6 +198,8 @@ pub(super) struct EditCommand {
     pub force: bool,
     /// Whether the edit is expected to outgrow client-side apply, so that this is only reported.
     pub may_need_server_side: bool,
+    /// Whether the edit may make a version supported, which the promotion order restricts.
+    pub may_promote: bool,
     /// What the edit does, as the reason for accepting its risks.
     pub purpose: String,
 }

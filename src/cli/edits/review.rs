@@ -14,6 +14,9 @@ use crate::sources::settings::args::SettingsArgs;
 
 /// The indentation of the lines below a message on stderr.
 const DETAIL_INDENT: usize = 2;
+/// An edit is reviewed in one landscape at a time.
+const PROMOTION_NOTE: &str =
+    "note: this does not cover `check.promotion-order`; run `cpcap check` after the edit";
 
 impl EditCommand {
     /// Adds the result of `check` to the output, and blocks an unsafe edit unless it is forced.
@@ -44,12 +47,14 @@ impl EditCommand {
             hints.push(describe_obstacle(obstacle).to_owned());
         }
         hints.extend((!review.accept_entries.is_empty()).then(|| ACCEPT_HELP.to_owned()));
+        let is_staged = self.may_promote && has_earlier_stage(loaded);
+        hints.extend(is_staged.then(|| PROMOTION_NOTE.to_owned()));
         if self.is_preview() && self.format != ReportFormat::Data {
             let text = self.render_review(&review, &hints, io);
             if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
                 *last = format!("{}\n\n{text}", last.trim_end());
             }
-        } else if review.is_notable() || obstacle.is_some() {
+        } else if review.is_notable() || obstacle.is_some() || is_staged {
             add_warnings(&review, &hints, edits, io);
         }
         Exit::from_findings(obstacle.is_some())
@@ -125,6 +130,12 @@ impl EditCommand {
             text => format!("{text}\n"),
         }
     }
+}
+
+fn has_earlier_stage(loaded: &LoadedInputs<'_>) -> bool {
+    let stages = &landscape_policy(loaded).policy.promotion_order;
+    let mut later = stages.iter().skip(1);
+    later.any(|stage| Some(stage.as_str()) == loaded.landscape())
 }
 
 fn add_warnings(review: &EditReview, hints: &[String], edits: &mut PendingEdits, io: &Io<'_>) {

@@ -32,6 +32,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: true,
         force: args.force,
         may_need_server_side: true,
+        may_promote: false,
         purpose: "Migrate to machine capabilities".to_owned(),
     };
     command.run(&request, io, |loaded, edits, io| {

@@ -65,6 +65,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         edit_all: args.all_profiles,
         force: args.force,
         may_need_server_side: false,
+        may_promote: false,
         purpose: format!("Retire {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
