@@ -130,6 +130,8 @@ pub(crate) struct PoolChange {
     pub action: NodeAction,
     /// Whether kubelet restarts on nodes that are not drained.
     pub restarts_kubelet: bool,
+    /// Whether nodes that are not drained get a new `NoExecute` taint.
+    pub evicts_pods: bool,
     /// Whether the update waits until the user labels each node.
     pub is_manual: bool,
     /// The nodes that the action applies to.

@@ -151,6 +151,7 @@ fn change_without_action(
         place: pool.shoot.place(pool.worker.field("name")),
         action: NodeAction::None,
         restarts_kubelet: false,
+        evicts_pods: false,
         is_manual: false,
         nodes: pool.state.size,
         zones,
@@ -204,6 +205,16 @@ fn toggle_hibernation(old: PoolView<'_, '_>, new: PoolView<'_, '_>) -> PoolChang
         timing: NodeTiming::Immediate,
     });
     change
+}
+
+/// The key and value of each `NoExecute` taint. A toleration can depend on both.
+fn list_evicting_taints<'a>(pool: PoolView<'_, 'a>) -> HashSet<(&'a str, &'a str)> {
+    let taints = pool.worker.field("taints").list(|taint| taint).value;
+    taints
+        .into_iter()
+        .filter(|taint| *taint.field("effect").string() == "NoExecute")
+        .map(|taint| (*taint.field("key").string(), *taint.field("value").string()))
+        .collect()
 }
 
 fn update_pool<'a>(
@@ -265,6 +276,9 @@ fn update_pool<'a>(
     let mut effects = change.causes.iter().map(|cause| cause.effect);
     change.restarts_kubelet =
         !change.updates_nodes() && effects.any(|effect| effect == NodeEffect::RestartKubelet);
+    change.evicts_pods = change.restarts_kubelet
+        && old.state.size.maximum > 0
+        && !list_evicting_taints(new).is_subset(&list_evicting_taints(old));
     let earliest = change.action_causes().map(|cause| cause.timing).min();
     change.timing = earliest.unwrap_or(timing);
     Some(change)

@@ -1,5 +1,7 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
+mod unlisted_patches;
+
 use std::collections::HashSet;
 
 use crate::base::config::file::NAME;
@@ -87,7 +89,9 @@ impl ManifestLoader<'_> {
                     && (is_changed || may_use_profiles(&tree.read_lossy(path)))
                 {
                     let problem = "contains Gardener objects, but belongs to no landscape";
-                    let help = self.suggest_listing(&inventory, path);
+                    let help = self
+                        .suggest_patching(&inventory, path)
+                        .or_else(|| self.suggest_listing(&inventory, path));
                     let help = help
                         .as_deref()
                         .unwrap_or("add it to the sources of a landscape");
@@ -170,7 +174,7 @@ impl ManifestLoader<'_> {
             .then(|| format!("add `{name}` to `resources` in {}", self.display_name(file)))
     }
 
-    fn is_unrendered(&self, path: &str) -> bool {
+    pub(crate) fn is_unrendered(&self, path: &str) -> bool {
         !self.cache.rendered_paths.contains(path) && !self.is_excluded(path)
     }
 

@@ -177,6 +177,7 @@ impl<'a> Workspace<'a> {
     ) -> ChangeReview {
         self.loader
             .note_unrendered_edits(self.landscapes, &self.config_directory);
+        self.loader.note_unlisted_patches();
         self.loader.note_undeployed_edits();
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());

@@ -81,11 +81,19 @@ pub(crate) fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
             "add the patch version, as in `{full}`: each patch version needs its own entry"
         ));
     }
+    if is_volume_size(&mismatch.problem.field) && raw.bytes().all(|byte| byte.is_ascii_digit()) {
+        return report.help(format!("add the unit, as in `{raw}Gi`"));
+    }
     let quoted = format!("\"{raw}\"");
     report.help(format!("write `{quoted}`")).safe_fix(
         "put it in quotes",
         edit::replace_span(mismatch.problem.span, quoted),
     )
+}
+
+/// Whether a path is that of the size of a pool's root volume or data volume.
+fn is_volume_size(path: &FieldPath) -> bool {
+    path.after(["spec", "provider", "workers"]).is_some() && path.last_name() == "size"
 }
 
 /// Whether a path is that of a Kubernetes version in a profile; in a Shoot the patch version may be

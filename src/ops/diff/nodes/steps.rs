@@ -212,6 +212,7 @@ impl<'a> NodePlan<'a> {
                     pool.change.action,
                     pool.change.timing,
                     pool.change.is_manual,
+                    pool.change.evicts_pods,
                 ),
                 match pool.shoot.event {
                     ShootEvent::Deleted(outcome) => Some(outcome),

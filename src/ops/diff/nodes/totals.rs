@@ -18,6 +18,8 @@ pub(crate) struct NodeTotals {
     /// The pools whose nodes may be replaced.
     pub unknown_pools: usize,
     pub removed_pools: Vec<RemovedPoolName>,
+    /// The Shoots whose running nodes get a `NoExecute` taint, as `namespace/name`.
+    pub tainted: BTreeSet<String>,
     /// The Shoots that hibernate at once, as `namespace/name`.
     pub hibernated: Vec<String>,
     /// The Shoots that get a schedule with additional downtime.
@@ -57,6 +59,7 @@ impl NodeTotals {
         ranges.iter().any(|range| range.maximum > 0)
             || self.unknown_pools > 0
             || !self.removed_pools.is_empty()
+            || !self.tainted.is_empty()
             || !self.hibernated.is_empty()
             || !self.scheduled.is_empty()
             || !self.hazards.is_empty()
@@ -90,6 +93,7 @@ impl NodeTotals {
         self.removed += other.removed;
         self.unknown_pools += other.unknown_pools;
         self.removed_pools.extend_from_slice(&other.removed_pools);
+        self.tainted.extend(other.tainted.iter().cloned());
         self.hibernated.extend_from_slice(&other.hibernated);
         self.scheduled.extend_from_slice(&other.scheduled);
         self.hazards.extend(other.hazards.iter().cloned());
@@ -100,7 +104,10 @@ impl NodeTotals {
 impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
     fn from_iter<I: IntoIterator<Item = PlannedPool<'a>>>(pools: I) -> Self {
         let mut totals = Self::default();
-        for PlannedPool { change, .. } in pools {
+        for PlannedPool { shoot, change, .. } in pools {
+            if change.evicts_pods {
+                totals.tainted.insert(shoot.item.object.qualified());
+            }
             totals.removed += change.removed_nodes();
             match change.action {
                 NodeAction::Roll => totals.replaced += change.nodes,

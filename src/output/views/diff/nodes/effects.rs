@@ -18,6 +18,12 @@ pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Ve
         .collect();
     clauses.extend(describe_hibernations(totals));
     clauses.extend(describe_removed_pools(&totals.removed_pools));
+    if !totals.tainted.is_empty() {
+        let shoots = name_shoots(&Vec::from_iter(totals.tainted.iter().cloned()));
+        clauses.push(format!(
+            "evicts the pods of {shoots} that do not tolerate a new taint"
+        ));
+    }
     let removes = match totals.removed.minimum {
         0 => "may remove",
         _ => "removes",
@@ -194,6 +200,11 @@ pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (EntryMa
         }
         NodeAction::InPlace => format!("drains and updates {count} in place"),
         NodeAction::Unknown => format!("may replace {count}"),
+        NodeAction::None if change.evicts_pods => {
+            format!(
+                "restarts kubelet, and evicts the pods on {count} that do not tolerate the new `NoExecute` taint"
+            )
+        }
         NodeAction::None => "restarts kubelet".to_owned(),
     };
     (marker, predicate)
