@@ -248,7 +248,7 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
 }
 
 /// Whether a regular file starts like an export, and is compressed or larger than `min_size`.
-fn is_export_file(path: &Path, min_size: u64, cwd: &Path) -> bool {
+pub(super) fn is_export_file(path: &Path, min_size: u64, cwd: &Path) -> bool {
     let Some(metadata) = path.metadata().ok().filter(std::fs::Metadata::is_file) else {
         return false;
     };

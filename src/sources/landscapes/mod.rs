@@ -31,6 +31,8 @@ mod preview;
 mod probe;
 mod probe_monitor;
 mod proposal;
+mod proposed_exports;
+mod proposed_releases;
 mod removed;
 mod render;
 mod rendered;

@@ -7,6 +7,7 @@ use std::path::Path;
 use ignore::gitignore::Gitignore;
 use serde_json::Value;
 
+use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::join_truncated;
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::model::object::ObjectKind;
@@ -21,18 +22,24 @@ use crate::sources::landscapes::helm::GardenerChart;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
 use crate::sources::landscapes::naming::landscape_name;
+use crate::sources::landscapes::proposed_exports::{
+    AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
+};
+use crate::sources::landscapes::proposed_releases::{ReleaseUse, guess_release};
 use crate::sources::landscapes::render::RenderOptions;
 use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
 const MAX_VALUES_FILES: usize = 50;
+/// Stands for the landscape of a directory that needs no `landscapes` section.
+const UNNAMED: &str = "/";
 
 /// What `cpcap init` found.
 #[derive(Default)]
 pub(crate) struct Proposal {
-    /// The `landscapes` section as YAML, or `None` if nothing has to be rendered.
-    pub landscapes: Option<String>,
+    /// The `landscapes` section as YAML, or the `stored` setting if nothing has to be rendered.
+    pub inputs: String,
     /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
     pub missing: Option<&'static str>,
     /// Whether any Gardener object is visible, or may be once a renderer is installed.
@@ -41,6 +48,8 @@ pub(crate) struct Proposal {
     pub has_production_shoots: bool,
     /// Why sources were left out or could not be tried.
     pub remarks: Vec<String>,
+    /// The settings that have to be added or verified before the objects have their real names.
+    pub warnings: Vec<String>,
 }
 
 /// The Gardener objects that a source renders.
@@ -56,6 +65,7 @@ struct Proposer<'a> {
     loader: ManifestLoader<'a>,
     landscapes: Vec<ProposedLandscape>,
     remarks: Vec<String>,
+    warnings: Vec<String>,
     /// The files that were tried as values, each with the reason if no chart uses it.
     tried_values: BTreeMap<String, Option<String>>,
     /// The values files beyond [`MAX_VALUES_FILES`].
@@ -78,6 +88,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         },
         landscapes: Vec::new(),
         remarks: Vec::new(),
+        warnings: Vec::new(),
         tried_values: BTreeMap::new(),
         untried: HashSet::new(),
     };
@@ -86,27 +97,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     for (name, source) in proposer.loader.propose_applications() {
         proposer.try_source(&name, source);
     }
-    let mut roots = find_roots(&tree, &inventory, &BTreeSet::new());
-    roots.retain(|_, root| !root.deployer.has_destinations());
-    for (root, DeployerRoot { deployer, entries }) in roots {
-        let name = landscape_name(split_path(&root).1);
-        // Flux applies a whole directory, so name single files only if it has other sources too.
-        let is_cluster = !root.is_empty()
-            && inventory.list_inputs(&tree, &root).iter().all(|file| {
-                !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
-            })
-            && !inventory
-                .charts
-                .iter()
-                .any(|chart| is_within(&chart.file, &root));
-        let entries = if is_cluster { vec![root] } else { entries };
-        for source in entries
-            .into_iter()
-            .filter_map(|entry| deployer.to_source(entry))
-        {
-            proposer.try_source(&name, source);
-        }
-    }
+    proposer.try_deployers(&inventory);
     let deployer_paths = proposer.loader.cache.deployer_paths.clone();
     for chart in inventory
         .charts
@@ -127,6 +118,10 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         }
     }
     rendered.extend(inventory.fragments.iter().map(String::as_str));
+    let mut exports = find_exports(&tree);
+    exports.retain(|export| !rendered.contains(export.path));
+    // Neither an export nor its directory is a source of manifests.
+    rendered.extend(exports.iter().map(|export| export.path));
     let templates = inventory.foreign_templates.iter();
     let templates = templates.filter(|path| proposer.loader.is_plain_template(path));
     let files = inventory
@@ -139,6 +134,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         mut loader,
         mut landscapes,
         mut remarks,
+        warnings,
         tried_values,
         untried,
     } = proposer;
@@ -148,8 +144,28 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         .collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
+    group_landscapes(&mut landscapes);
+    add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
+    for landscape in &mut landscapes {
+        let sources = std::mem::take(&mut landscape.sources);
+        landscape.sources = loader.abbreviate_sources(sources, &untried);
+    }
+    let mut names: Vec<&str> = landscapes.iter().map(|found| found.name.as_str()).collect();
+    if names.is_empty() && is_one_landscape(&manifests, loader.sources) {
+        names.push(UNNAMED);
+    }
+    let stored = assign_exports(&exports, &names);
+    let is_stored = |kind| {
+        let has_kind =
+            |exports: &Vec<&FoundExport<'_>>| exports.iter().any(|export| export.may_have(kind));
+        !names.is_empty()
+            && names
+                .iter()
+                .all(|name| stored.get(name).is_some_and(has_kind))
+    };
     let has = |kind| {
-        landscapes.iter().any(|landscape| landscape.has(kind))
+        is_stored(kind)
+            || landscapes.iter().any(|landscape| landscape.has(kind))
             || plain_objects.iter().any(|object| object.0 == kind)
     };
     let missing = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
@@ -161,27 +177,39 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         _ => None,
     };
     remarks.extend(tried_values.into_values().flatten());
-    group_landscapes(&mut landscapes);
-    add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
-    for landscape in &mut landscapes {
-        let sources = std::mem::take(&mut landscape.sources);
-        landscape.sources = loader.abbreviate_sources(sources, &untried);
+    if let Some(remark) = describe_unassigned(&exports, &stored) {
+        remarks.insert(0, remark);
     }
+    let mut exported = exports.iter().flat_map(|export| &export.objects);
     let mut texts = loader.sources.iter().map(|(_, source)| source.text());
     Proposal {
         has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
-        has_production_shoots: texts.any(has_production_shoot) || has_production_export(&tree),
-        landscapes: (!landscapes.is_empty()).then(|| format_section(&landscapes)),
+        has_production_shoots: texts.any(has_production_shoot)
+            || exported.any(is_production_shoot)
+            || has_production_export(&tree),
+        inputs: format_inputs(&landscapes, &stored),
         missing,
         remarks,
+        warnings,
     }
 }
 
+/// Plain manifests are one landscape, unless they repeat an object.
+fn is_one_landscape(manifests: &[InputFile], sources: &Sources) -> bool {
+    let texts = manifests.iter().map(|input| sources.get(input.file).text());
+    let mut seen = HashSet::new();
+    let is_unique = texts
+        .flat_map(object_identities)
+        .all(|object| seen.insert(object));
+    is_unique && !seen.is_empty()
+}
+
+fn is_production_shoot(object: &Value) -> bool {
+    object["kind"] == "Shoot" && string_at(object, "/spec/purpose") == "production"
+}
+
 fn has_production_shoot(text: &str) -> bool {
-    let is_production = |object: &Value| {
-        object["kind"] == "Shoot" && string_at(object, "/spec/purpose") == "production"
-    };
-    text.contains("production") && parse_documents(text).iter().any(is_production)
+    text.contains("production") && parse_documents(text).iter().any(is_production_shoot)
 }
 
 /// Looks into the files at the top, where an export that git ignores usually is.
@@ -220,6 +248,31 @@ impl Proposer<'_> {
         match texts.is_empty() {
             true => TrialOutcome::Empty,
             false => TrialOutcome::Objects(self.loader.identities(&manifests), texts),
+        }
+    }
+
+    fn try_deployers(&mut self, inventory: &SourceInventory) {
+        let tree = self.loader.head;
+        let mut roots = find_roots(tree, inventory, &BTreeSet::new());
+        roots.retain(|_, root| !root.deployer.has_destinations());
+        for (root, DeployerRoot { deployer, entries }) in roots {
+            let name = landscape_name(split_path(&root).1);
+            // Flux applies a whole directory, so name single files only if it has other sources too.
+            let is_cluster = !root.is_empty()
+                && inventory.list_inputs(tree, &root).iter().all(|file| {
+                    !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
+                })
+                && !inventory
+                    .charts
+                    .iter()
+                    .any(|chart| is_within(&chart.file, &root));
+            let entries = if is_cluster { vec![root] } else { entries };
+            for source in entries
+                .into_iter()
+                .filter_map(|entry| deployer.to_source(entry))
+            {
+                self.try_source(&name, source);
+            }
         }
     }
 
@@ -323,6 +376,7 @@ impl Proposer<'_> {
             ));
         }
         let (defaults, mut is_used) = (self.render(&helm(&[])), false);
+        let mut release_use = ReleaseUse::default();
         for values in candidates {
             let (source, last) = (helm(&values), values[values.len() - 1]);
             let trial = self.render(&source);
@@ -340,6 +394,10 @@ impl Proposer<'_> {
                     .find(|part| *part != "values")
                     .filter(|part| !file.ends_with(part));
                 let stem = stem.unwrap_or(split_path(parent).1).replace("values", "");
+                let (source, trial) = self.name_release(&stem, source, trial);
+                if let TrialOutcome::Objects(objects, _) = &trial {
+                    release_use.add(&source, objects);
+                }
                 self.record(&landscape_name(&stem), source, trial);
                 self.tried_values.insert(last.to_owned(), None);
             } else {
@@ -350,8 +408,34 @@ impl Proposer<'_> {
             }
         }
         if !is_used {
+            if let TrialOutcome::Objects(objects, _) = &defaults {
+                release_use.add(&helm(&[]), objects);
+            }
             self.record(&landscape_name(""), helm(&[]), defaults);
         }
+        self.warnings.extend(release_use.describe(tree, chart));
+    }
+
+    /// Names a release after its values file, if its Shoots take their names from it.
+    fn name_release(
+        &mut self,
+        stem: &str,
+        source: ManifestSource,
+        trial: TrialOutcome,
+    ) -> (ManifestSource, TrialOutcome) {
+        if let (ManifestSource::Helm(release), TrialOutcome::Objects(objects, _)) =
+            (&source, &trial)
+            && let Some(name) = guess_release(stem, objects)
+        {
+            let named = ManifestSource::Helm(HelmRelease {
+                release: Some(name),
+                ..release.clone()
+            });
+            if let outcome @ TrialOutcome::Objects(..) = self.render(&named) {
+                return (named, outcome);
+            }
+        }
+        (source, trial)
     }
 }
 
@@ -411,13 +495,25 @@ fn add_plain_sources(landscapes: &mut [ProposedLandscape], plain: &[&str]) {
     }
 }
 
-fn format_section(landscapes: &[ProposedLandscape]) -> String {
+fn format_inputs(landscapes: &[ProposedLandscape], stored: &AssignedExports<'_>) -> String {
+    let format_stored = |name: &str, indent: &str| {
+        let exports = stored.get(name).into_iter().flatten();
+        let paths: Vec<String> = exports.map(|export| quote_path(export.path)).collect();
+        match paths.is_empty() {
+            true => String::new(),
+            false => format!("{indent}stored: [{}]\n", paths.join(", ")),
+        }
+    };
+    if landscapes.is_empty() {
+        return format_stored(UNNAMED, "");
+    }
     let mut section = "landscapes:\n".to_owned();
     for ProposedLandscape { name, sources, .. } in landscapes {
         section += &format!("- name: {}\n  sources:\n", quote_path(name));
         for source in sources {
             section += &format!("  - {}\n", format_source(source));
         }
+        section += &format_stored(name, "  ");
     }
     section
 }
@@ -440,10 +536,13 @@ pub(super) fn format_source(source: &ManifestSource) -> String {
         }
         ManifestSource::Helm(release) => {
             let values: Vec<String> = release.values.iter().map(|path| quote_path(path)).collect();
+            let name = release.release.as_ref();
             format!(
-                "helm: {{chart: {}, values: [{}]}}",
+                "helm: {{chart: {}, values: [{}]{}}}",
                 quote_path(&release.chart),
-                values.join(", ")
+                values.join(", "),
+                name.map(|name| format!(", release: {name}"))
+                    .unwrap_or_default()
             )
         }
     }

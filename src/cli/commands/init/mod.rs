@@ -25,7 +25,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         return Err(exists());
     }
     let proposal = propose_landscapes(&io.cwd, io);
-    let mut settings = proposal.landscapes.unwrap_or_default();
+    let mut settings = proposal.inputs;
     if let Some(missing) = proposal.missing {
         settings += &format!(
             "# Only part of a landscape is here, so `cpcap check` lists what it cannot check.\n\
@@ -65,6 +65,9 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
                  check` has nothing to validate; commit rendered manifests, or list their sources \
                  under `landscapes`",
             );
+        }
+        for warning in &proposal.warnings {
+            io.complain(&format!("warning: {warning}"));
         }
         for remark in proposal.remarks.iter().take(MAX_REMARKS) {
             io.complain(&format!("note: {remark}"));
