@@ -118,6 +118,7 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
                 field,
                 target,
                 before.mode_of(manifest),
+                before.sources,
                 &mut result.findings,
             );
         }

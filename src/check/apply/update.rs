@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use crate::analysis::landscape::namesakes::find_unmatched_shoots;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
@@ -46,6 +47,11 @@ fn lint_through_store(
     let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
         if needs_store {
             replace_rejections(simulate_update(update, sources, settings), findings);
+            for shoot in
+                find_unmatched_shoots(update.input, update.context, update.exports, sources)
+            {
+                version_drift::report_unmatched(&shoot, sources, findings);
+            }
         }
     };
     request.run_with(progress, &revise)

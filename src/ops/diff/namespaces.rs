@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use crate::analysis::landscape::namesakes::{advise_namespace, lacks_namespace};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::base::coverage::MISSING_NAMESPACE;
@@ -9,15 +10,14 @@ use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::ObjectPair;
-use crate::ops::diff::stored_coverage::{InputGaps, lacks_namespace, report_gap};
-
-const HELP: &str = "set `metadata.namespace` to the namespace that the Shoot is deployed to";
+use crate::ops::diff::stored_coverage::{InputGaps, report_gap};
 
 /// A Shoot that gains or loses its namespace may well stay the same one. Takes it out of `pairs`,
 /// where it is a deletion and a creation.
 pub(super) fn exclude_unclear_moves(
     pairs: &mut Vec<ObjectPair<'_>>,
     exports: &[DecodedObject<'_>],
+    sources: &Sources,
 ) -> InputGaps {
     let stored: HashSet<_> = exports.iter().map(DecodedObject::key).collect();
     let unpaired = pairs.iter().filter_map(|pair| {
@@ -49,8 +49,9 @@ pub(super) fn exclude_unclear_moves(
                 quoted(old.object.namespace()),
                 quoted(&old.object.qualified())
             );
+            let help = advise_namespace(new, sources);
             gaps.unknown
-                .push(report_gap(MISSING_NAMESPACE, new, message, HELP));
+                .push(report_gap(MISSING_NAMESPACE, new, message, help));
             continue;
         }
         let message = "the old manifest has no namespace, so cpcap cannot tell whether this is the \
@@ -101,6 +102,9 @@ pub(super) fn find_unplaced_shoots(
     let message = "unlike other Shoots, this one has no namespace, so cpcap cannot tell which \
                    project it is created in";
     unplaced
-        .map(|shoot| report_gap(MISSING_NAMESPACE, shoot, message.to_owned(), HELP))
+        .map(|shoot| {
+            let help = advise_namespace(shoot, sources);
+            report_gap(MISSING_NAMESPACE, shoot, message.to_owned(), help)
+        })
         .collect()
 }

@@ -63,7 +63,7 @@ pub(super) fn pair_revisions<'a>(
     let (mut pairs, ambiguous) = pair_objects(old, new, is_fully_readable && are_files, selection);
     // An object is not added or removed if it may be in an unreadable document.
     pairs.retain(|pair| !pair.may_be_hidden(&unreadable.old, &unreadable.new));
-    let mut pairing_gaps = namespaces::exclude_unclear_moves(&mut pairs, exports);
+    let mut pairing_gaps = namespaces::exclude_unclear_moves(&mut pairs, exports, sources);
     if extent == ComparisonExtent::Change {
         let unplaced = namespaces::find_unplaced_shoots(&pairs, new, shared, sources);
         pairing_gaps.notes.extend(unplaced);

@@ -3,15 +3,18 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use crate::analysis::landscape::namesakes::{
+    StoredNamesakes, advise_namespace, describe_candidates,
+};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{describe_object, join_truncated, quoted};
 use crate::base::coverage::{EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::apply::OutdatedExports;
-use crate::ops::diff::ChangeState;
+use crate::ops::diff::deletions::decide_deletion;
 use crate::ops::diff::objects::ObjectPair;
+use crate::ops::diff::{ChangeState, DeletionOutcome};
 
 /// The code of the note about an export that is older than the base.
 const OUTDATED_EXPORT: &str = "input/outdated-export";
@@ -63,44 +66,37 @@ pub(super) fn find_missing_shoots(
         return gaps;
     }
     let stored: HashSet<_> = exports.iter().map(DecodedObject::key).collect();
-    let mut namesakes: HashMap<&str, Vec<&DecodedObject<'_>>> = HashMap::new();
-    let is_shoot = |item: &&DecodedObject<'_>| item.object.kind == ObjectKind::Shoot;
-    for item in context.items.iter().filter(is_shoot) {
-        if item.is_stored_state(sources) {
-            let name = *item.object.meta.name;
-            namesakes.entry(name).or_default().push(item);
-        }
-    }
+    let namesakes = StoredNamesakes::new(context.items.iter(), sources);
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
-        let Some(shoot) = pair.new.filter(is_shoot) else {
+        let Some(shoot) = pair.new.or(pair.old).filter(|item| item.is_shoot()) else {
             continue;
         };
         if stored.contains(&shoot.key()) || shoot.is_stored_state(sources) {
             continue;
         }
-        let namesakes = namesakes.get(*shoot.object.meta.name);
-        let namesakes = namesakes.map_or(&[][..], Vec::as_slice);
-        let mut candidates = namesakes.to_vec();
-        candidates.retain(|other| lacks_namespace(shoot) || lacks_namespace(other));
+        let candidates = namesakes.find_candidates(shoot);
+        let unmatched = || report_unmatched(shoot, &candidates, sources);
+        let rejects_deletion = |export: &&DecodedObject<'_>| {
+            matches!(
+                decide_deletion(shoot, Some(export)),
+                DeletionOutcome::Rejected(_)
+            )
+        };
         match pair.state {
             ChangeState::Changed if candidates.is_empty() => {
-                gaps.notes.push(report_absent(shoot, namesakes, sources));
+                gaps.notes
+                    .push(report_absent(shoot, namesakes.of(shoot), sources));
             }
-            ChangeState::Changed => gaps.unknown.push(report_unmatched(shoot, &candidates)),
-            ChangeState::Added if !candidates.is_empty() && !shoot.is_create_only(sources) => {
-                gaps.notes.push(report_unmatched(shoot, &candidates));
+            ChangeState::Changed => gaps.unknown.push(unmatched()),
+            _ if shoot.is_create_only(sources) => {}
+            ChangeState::Added if !candidates.is_empty() => gaps.notes.push(unmatched()),
+            ChangeState::Removed if candidates.iter().any(rejects_deletion) => {
+                gaps.unknown.push(unmatched());
             }
             _ => {}
         }
     }
     gaps
-}
-
-/// Whether the deployer supplies the namespace, as a default or as a variable.
-pub(super) fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
-    let namespace = shoot.object.namespace();
-    let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    matches!(namespace, "" | "default") || !namespace.bytes().all(is_name)
 }
 
 fn label_namesakes(shoots: &[&DecodedObject<'_>]) -> Vec<Label> {
@@ -111,16 +107,14 @@ fn label_namesakes(shoots: &[&DecodedObject<'_>]) -> Vec<Label> {
     shoots.iter().take(MAX_LISTED).map(label).collect()
 }
 
-fn report_unmatched(shoot: &DecodedObject<'_>, candidates: &[&DecodedObject<'_>]) -> Finding {
-    let names = candidates
-        .iter()
-        .map(|other| quoted(&other.object.qualified()));
-    let message = format!(
-        "without the namespace, cpcap cannot tell whether this is the stored Shoot {}, so the \
-         change was not checked against it",
-        join_truncated(names, MAX_LISTED, MAX_LISTED)
-    );
-    let help = "set `metadata.namespace` to the namespace that the Shoot is deployed to";
+fn report_unmatched(
+    shoot: &DecodedObject<'_>,
+    candidates: &[&DecodedObject<'_>],
+    sources: &Sources,
+) -> Finding {
+    let reason = describe_candidates(candidates);
+    let message = format!("{reason}, so the change was not checked against it");
+    let help = advise_namespace(shoot, sources);
     Finding {
         related: label_namesakes(candidates),
         ..report_gap(SHOOT_NOT_STORED, shoot, message, help)

@@ -1,8 +1,12 @@
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::namesakes::{
+    UnmatchedShoot, advise_namespace, describe_candidates,
+};
 use crate::analysis::messages::{describe_object, quoted};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;
+use crate::base::source::Sources;
 use crate::base::source::units::UnitId;
 use crate::check::rules::FindingBuilder;
 use crate::edit::replace_scalar;
@@ -66,6 +70,20 @@ pub(crate) fn report_actual(
     RULE.reporter_of(shoot, out).report(report);
 }
 
+/// Reports a manifest whose drift is unknown, so that the absence of findings means there is none.
+pub(crate) fn report_unmatched(
+    shoot: &UnmatchedShoot<'_>,
+    sources: &Sources,
+    out: &mut Vec<Finding>,
+) {
+    let manifest = shoot.manifest;
+    let reason = describe_candidates(&shoot.candidates);
+    let message = format!("{reason}, so their versions were not compared");
+    let report = FindingBuilder::new(manifest.name_at().span, "metadata.name", message)
+        .help(advise_namespace(manifest, sources));
+    RULE.reporter_of(manifest, out).report(report);
+}
+
 /// The likely reason why a manifest and its stored Shoot have different versions.
 enum DriftCause {
     Maintenance,
@@ -114,6 +132,7 @@ pub(crate) fn report_likely(
     field: &VersionField<'_>,
     target: &str,
     mode: ApplyMode,
+    sources: &Sources,
     out: &mut Vec<Finding>,
 ) {
     let effect = match (mode, field.image) {
@@ -126,9 +145,14 @@ pub(crate) fn report_likely(
         quoted(*field.version),
         quoted(target)
     );
+    let help = if sources.deployment().stored_files.is_empty() {
+        "update the manifest, or check against the live objects with `--stored FILE`"
+    } else {
+        "update the manifest, or make sure that a stored Shoot has its name and namespace"
+    };
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(target)
-        .help("update the manifest, or check against the live objects with `--stored FILE`");
+        .help(help);
     RULE.reporter_of(shoot, out).report(report);
 }
 

@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use std::io;
 
 use crate::analysis::Snapshot;
+use crate::analysis::landscape::namesakes::{advise_namespace, find_unmatched_shoots};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
 use crate::analysis::projects::Projects;
@@ -179,9 +180,26 @@ fn forecast_landscape(
             }
             let exit = run.report_shoots(forecast, io)?;
             warn_about_pending_manifests(landscape, io);
+            warn_about_unmatched_shoots(snapshot, io);
             Ok(exit)
         })
     }
+}
+
+fn warn_about_unmatched_shoots(snapshot: &Snapshot<'_>, io: &mut Io<'_>) {
+    let unmatched = find_unmatched_shoots(snapshot.input, snapshot.context, &[], snapshot.sources);
+    let Some(first) = unmatched.first() else {
+        return;
+    };
+    let names = unmatched
+        .iter()
+        .map(|shoot| messages::describe_object(shoot.manifest));
+    io.complain(&format!(
+        "warning: without the namespace, cpcap cannot match {} with the stored Shoots, so the \
+         same Shoot may count twice; {}",
+        messages::join_truncated(names, 3, 3),
+        advise_namespace(first.manifest, snapshot.sources)
+    ));
 }
 
 /// Maintenance updates the running Shoot, so its forecast may change once the manifest is applied.
