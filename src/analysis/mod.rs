@@ -9,6 +9,7 @@ pub mod landscape;
 pub(crate) mod manifest_gaps;
 #[doc(hidden)]
 pub mod messages;
+pub(crate) mod namesakes;
 pub(crate) mod neighbors;
 pub(crate) mod projects;
 pub mod resolution;

@@ -10,7 +10,6 @@ pub(crate) mod fleet;
 mod foreign_documents;
 pub(crate) mod forms;
 pub mod kustomize;
-pub(crate) mod namesakes;
 mod offsets;
 pub mod pairing;
 pub(crate) mod placeholders;

@@ -2,8 +2,8 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::namesakes::find_unmatched_shoots;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::analysis::namesakes::find_unmatched_shoots;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};

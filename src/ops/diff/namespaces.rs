@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::namesakes::{advise_namespace, lacks_namespace};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{group_by_key, quoted};
+use crate::analysis::namesakes::{advise_namespace, lacks_namespace};
 use crate::base::coverage::MISSING_NAMESPACE;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;

@@ -3,11 +3,9 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::namesakes::{
-    StoredNamesakes, advise_namespace, describe_candidates,
-};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{describe_object, join_truncated, quoted};
+use crate::analysis::namesakes::{StoredNamesakes, advise_namespace, describe_candidates};
 use crate::base::coverage::{EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::source::Sources;

@@ -1,8 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::namesakes::{
-    UnmatchedShoot, advise_namespace, describe_candidates,
-};
 use crate::analysis::messages::{describe_object, quoted};
+use crate::analysis::namesakes::{UnmatchedShoot, advise_namespace, describe_candidates};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;

@@ -6,9 +6,9 @@ use std::collections::HashMap;
 use std::io;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::namesakes::{advise_namespace, find_unmatched_shoots};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
+use crate::analysis::namesakes::{advise_namespace, find_unmatched_shoots};
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::uses::{collect_in_full, has_pending_entries};
