@@ -1,6 +1,6 @@
 //! The consequences that make a command fail, for the first line of its report.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::edit_keys::EntryName;
 use super::timeline::ShootId;
@@ -9,6 +9,7 @@ use crate::analysis::impact::{AffectedPool, ImpactEntry, ImpactEntryKind};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
+use crate::base::source::Place;
 use crate::ops::changed_files::DELETED_IN_USE;
 use crate::ops::diff::NodeRisk;
 
@@ -61,6 +62,8 @@ impl FailureScope {
 impl Failures {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let mut failures = Self::default();
+        let rejections = assessment.comparison.diff.refused.iter();
+        let rejections = rejections.map(|error| (error.rule, error.place)).collect();
         for item in &assessment.items {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
@@ -74,7 +77,7 @@ impl Failures {
                 ItemContent::SkippedStage(..) => &mut failures.accepted,
                 _ => continue,
             };
-            if let Some((kind, scope)) = find_consequence(assessment, item) {
+            if let Some((kind, scope)) = find_consequence(assessment, item, &rejections) {
                 consequences.entry(kind).or_default().merge(scope);
             }
         }
@@ -102,16 +105,20 @@ impl Failures {
     }
 }
 
+/// The rule and the place of each error that makes the API server reject an object.
+type Rejections = HashSet<(&'static str, Place)>;
+
 fn find_consequence<'a>(
     assessment: &Assessment<'a>,
     item: &AssessedItem<'a>,
+    rejections: &Rejections,
 ) -> Option<(FailureKind, FailureScope)> {
     let mut scope = FailureScope::default();
     let (kind, pools) = match &item.content {
         ItemContent::Finding(error) if item.category == Category::Error => {
             let (kind, name) = (error.subject.kind.clone(), error.subject.qualified());
             scope.objects.extend(kind.map(|kind| (kind, name)));
-            classify_error(assessment, error)
+            classify_error(assessment, error, rejections)
         }
         ItemContent::Change(object, change) if item.category == Category::Error => {
             let object = &object.item.object;
@@ -160,6 +167,7 @@ fn find_consequence<'a>(
 fn classify_error<'a>(
     assessment: &Assessment<'a>,
     error: &Finding,
+    rejections: &Rejections,
 ) -> (FailureKind, &'a [AffectedPool<'a>]) {
     if let Some(removal) = assessment.rejected_removal(error)
         && let Some(entry) = removal.entry.as_ref().filter(|_| !removal.pools.is_empty())
@@ -172,8 +180,7 @@ fn classify_error<'a>(
     if error.rule == DELETED_IN_USE {
         return (FailureKind::DeletedInUse, &[]);
     }
-    let mut rejections = assessment.comparison.diff.refused.iter();
-    if rejections.any(|rejection| (rejection.rule, rejection.place) == (error.rule, error.place)) {
+    if rejections.contains(&(error.rule, error.place)) {
         (FailureKind::Rejected, &[])
     } else {
         (FailureKind::NewError, &[])
