@@ -75,10 +75,20 @@ pub(crate) fn report_unmatched(
     out: &mut Vec<Finding>,
 ) {
     let manifest = shoot.manifest;
+    // The syntax error already says that the document was not checked.
+    if !manifest.document.readable() || manifest.document.incomplete {
+        return;
+    }
     let reason = describe_candidates(&shoot.candidates);
     let message = format!("{reason}, so their versions were not compared");
-    let report = FindingBuilder::new(manifest.name_at().span, "metadata.name", message)
-        .help(advise_namespace(manifest, sources));
+    let namespace = manifest.cursor().field("metadata").field("namespace");
+    // Helm supplies `default`, so that value has no line in the source.
+    let (span, field) = match (namespace.node(), manifest.object.namespace()) {
+        (None, _) | (_, "default") => (manifest.name_at().span, "metadata.name"),
+        _ => (namespace.span(), "metadata.namespace"),
+    };
+    let report =
+        FindingBuilder::new(span, field, message).help(advise_namespace(manifest, sources));
     RULE.reporter_of(manifest, out).report(report);
 }
 
