@@ -1,6 +1,7 @@
-//! Finds the stored Shoots that a manifest may describe if the deployer supplies its namespace.
+//! Finds the stored Shoots that a manifest may describe if the deployer supplies its name or
+//! namespace.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{join_truncated, quoted};
@@ -14,6 +15,39 @@ pub(crate) fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
     let namespace = shoot.object.namespace();
     let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     matches!(namespace, "" | "default") || !namespace.bytes().all(is_name)
+}
+
+/// Returns the text before the first and after the last placeholder in the name, if it has any.
+fn split_variable_name<'a>(shoot: &DecodedObject<'a>) -> Option<(&'a str, &'a str)> {
+    let name = *shoot.object.meta.name;
+    let mut ranges = scan_placeholders(name).map(|placeholder| placeholder.range);
+    let first = ranges.next()?;
+    let end = ranges.last().map_or(first.end, |last| last.end);
+    Some((&name[..first.start], &name[end..]))
+}
+
+/// Whether the deployer supplies the name, or part of it.
+pub(crate) fn lacks_name(shoot: &DecodedObject<'_>) -> bool {
+    split_variable_name(shoot).is_some()
+}
+
+/// Returns the field of `metadata` that keeps a manifest from matching a stored Shoot.
+pub(crate) fn find_unknown_key(shoot: &DecodedObject<'_>) -> &'static str {
+    match lacks_name(shoot) {
+        true => "name",
+        false => "namespace",
+    }
+}
+
+/// Says how to tell cpcap the value of the field that [`find_unknown_key`] returns.
+pub(crate) fn advise_key(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
+    match lacks_name(shoot) {
+        true => {
+            "give the placeholder in the name a value in the `variables` of a landscape in \
+             .cpcap.yaml"
+        }
+        false => advise_namespace(shoot, sources),
+    }
 }
 
 /// Says how to tell cpcap the namespace of a Shoot.
@@ -35,14 +69,14 @@ pub(crate) fn advise_namespace(shoot: &DecodedObject<'_>, sources: &Sources) -> 
 }
 
 /// The stored Shoots that have no manifest, by name.
-pub(crate) struct StoredNamesakes<'a>(HashMap<&'a str, Vec<&'a DecodedObject<'a>>>);
+pub(crate) struct StoredNamesakes<'a>(BTreeMap<&'a str, Vec<&'a DecodedObject<'a>>>);
 
 impl<'a> StoredNamesakes<'a> {
     pub(crate) fn new(
         items: impl Iterator<Item = &'a DecodedObject<'a>>,
         sources: &Sources,
     ) -> Self {
-        let mut by_name: HashMap<_, Vec<_>> = HashMap::new();
+        let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for item in items.filter(|item| item.is_shoot() && item.is_stored_state(sources)) {
             let name = *item.object.meta.name;
             by_name.entry(name).or_default().push(item);
@@ -62,14 +96,36 @@ impl<'a> StoredNamesakes<'a> {
         candidates.retain(|other| lacks_namespace(shoot) || lacks_namespace(other));
         candidates
     }
+
+    /// Those whose name the placeholders in the name of `shoot` can produce, if it has any.
+    fn find_instances(&self, shoot: &DecodedObject<'a>) -> Option<Vec<&'a DecodedObject<'a>>> {
+        let (prefix, suffix) = split_variable_name(shoot)?;
+        let instances = self.0.range(prefix..);
+        let instances = instances
+            .map_while(|(name, shoots)| Some((name.strip_prefix(prefix)?, shoots)))
+            .filter(|(rest, _)| rest.ends_with(suffix))
+            .flat_map(|(_, shoots)| shoots.iter().copied())
+            .filter(|other| {
+                lacks_namespace(shoot) || other.object.namespace() == shoot.object.namespace()
+            });
+        Some(instances.collect())
+    }
 }
 
 /// Explains why a manifest was not matched with one of the stored `candidates`.
-pub(crate) fn describe_candidates(candidates: &[&DecodedObject<'_>]) -> String {
+pub(crate) fn describe_candidates(
+    shoot: &DecodedObject<'_>,
+    candidates: &[&DecodedObject<'_>],
+) -> String {
     let names = candidates.iter();
     let names = names.map(|other| quoted(&other.object.qualified()));
     format!(
-        "without the namespace, cpcap cannot tell whether this is the stored Shoot {}",
+        "without the {}, cpcap cannot tell whether this is {} {}",
+        find_unknown_key(shoot),
+        match candidates {
+            [_] => "the stored Shoot",
+            _ => "one of the stored Shoots",
+        },
         join_truncated(names, MAX_LISTED, MAX_LISTED)
     )
 }
@@ -101,7 +157,8 @@ pub(crate) fn find_unmatched_shoots<'a>(
         item.is_shoot() && !item.is_stored_state(sources) && !item.is_create_only(sources)
     });
     let unmatched = manifests.filter_map(|manifest| {
-        let candidates = namesakes.find_candidates(manifest);
+        let instances = namesakes.find_instances(manifest);
+        let candidates = instances.unwrap_or_else(|| namesakes.find_candidates(manifest));
         let is_matched = candidates.iter().any(|other| other.key() == manifest.key());
         (!candidates.is_empty() && !is_matched).then_some(UnmatchedShoot {
             manifest,

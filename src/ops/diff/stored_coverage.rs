@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{describe_object, join_truncated, quoted};
-use crate::analysis::namesakes::{StoredNamesakes, advise_namespace, describe_candidates};
+use crate::analysis::namesakes::{StoredNamesakes, advise_key, describe_candidates, lacks_name};
 use crate::base::coverage::{EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::source::Sources;
@@ -110,9 +110,9 @@ fn report_unmatched(
     candidates: &[&DecodedObject<'_>],
     sources: &Sources,
 ) -> Finding {
-    let reason = describe_candidates(candidates);
+    let reason = describe_candidates(shoot, candidates);
     let message = format!("{reason}, so the change was not checked against it");
-    let help = advise_namespace(shoot, sources);
+    let help = advise_key(shoot, sources);
     Finding {
         related: label_namesakes(candidates),
         ..report_gap(SHOOT_NOT_STORED, shoot, message, help)
@@ -130,7 +130,9 @@ fn report_absent(
     let mut read = exports
         .iter()
         .filter_map(|export| export.namespaces.as_ref());
-    let help = if read.any(|names| !names.iter().any(|name| name == shoot.object.namespace())) {
+    let help = if lacks_name(shoot) {
+        advise_key(shoot, sources)
+    } else if read.any(|names| !names.iter().any(|name| name == shoot.object.namespace())) {
         "read its namespace too, with `--namespace`"
     } else if exports.iter().all(|export| export.shoots == 0) {
         "export the Shoots too; without the right to list all namespaces, use `kubectl get -n`"

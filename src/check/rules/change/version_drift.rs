@@ -1,6 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{describe_object, quoted};
-use crate::analysis::namesakes::{UnmatchedShoot, advise_namespace, describe_candidates};
+use crate::analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates, lacks_name};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;
@@ -79,16 +79,16 @@ pub(crate) fn report_unmatched(
     if !manifest.document.readable() || manifest.document.incomplete {
         return;
     }
-    let reason = describe_candidates(&shoot.candidates);
+    let reason = describe_candidates(manifest, &shoot.candidates);
     let message = format!("{reason}, so their versions were not compared");
     let namespace = manifest.cursor().field("metadata").field("namespace");
     // Helm supplies `default`, so that value has no line in the source.
     let (span, field) = match (namespace.node(), manifest.object.namespace()) {
         (None, _) | (_, "default") => (manifest.name_at().span, "metadata.name"),
+        _ if lacks_name(manifest) => (manifest.name_at().span, "metadata.name"),
         _ => (namespace.span(), "metadata.namespace"),
     };
-    let report =
-        FindingBuilder::new(span, field, message).help(advise_namespace(manifest, sources));
+    let report = FindingBuilder::new(span, field, message).help(advise_key(manifest, sources));
     RULE.reporter_of(manifest, out).report(report);
 }
 

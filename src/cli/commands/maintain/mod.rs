@@ -8,7 +8,7 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
-use crate::analysis::namesakes::{advise_namespace, find_unmatched_shoots};
+use crate::analysis::namesakes::{advise_key, find_unknown_key, find_unmatched_shoots};
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::uses::{collect_in_full, has_pending_entries};
@@ -188,18 +188,17 @@ fn forecast_landscape(
 
 fn warn_about_unmatched_shoots(snapshot: &Snapshot<'_>, io: &mut Io<'_>) {
     let unmatched = find_unmatched_shoots(snapshot.input, snapshot.context, &[], snapshot.sources);
-    let Some(first) = unmatched.first() else {
-        return;
-    };
-    let names = unmatched
-        .iter()
-        .map(|shoot| messages::describe_object(shoot.manifest));
-    io.complain(&format!(
-        "warning: without the namespace, cpcap cannot match {} with the stored Shoots, so the \
-         same Shoot may count twice; {}",
-        messages::join_truncated(names, 3, 3),
-        advise_namespace(first.manifest, snapshot.sources)
-    ));
+    let manifests = unmatched.iter().map(|shoot| shoot.manifest);
+    let manifests = manifests.map(|manifest| (find_unknown_key(manifest), manifest));
+    for (key, shoots) in messages::group_by_key(manifests) {
+        let names = shoots.iter().map(|shoot| messages::describe_object(shoot));
+        io.complain(&format!(
+            "warning: without the {key}, cpcap cannot match {} with the stored Shoots, so the \
+             same Shoot may count twice; {}",
+            messages::join_truncated(names, 3, 3),
+            advise_key(shoots[0], snapshot.sources)
+        ));
+    }
 }
 
 /// Maintenance updates the running Shoot, so its forecast may change once the manifest is applied.
