@@ -389,9 +389,11 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
     groups
 }
 
+/// A `uid` alone may be left over in a manifest, so it counts only in an export.
 fn is_stored(item: &DecodedObject<'_>) -> bool {
     let metadata = item.cursor().field("metadata");
     metadata.field("resourceVersion").is_set()
+        || metadata.field("uid").is_set() && is_export(item.text.as_bytes())
 }
 
 fn count_variants(items: &[&DecodedObject<'_>]) -> usize {
