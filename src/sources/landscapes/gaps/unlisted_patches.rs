@@ -4,45 +4,13 @@ use serde_json::Value;
 
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::schema;
 use crate::sources::landscapes::content::{object_identities, parse_documents, string_at};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::loader::ManifestLoader;
 use crate::sources::repository::{is_manifest_name, split_path};
 
-/// The fields below `spec` that suggest a Shoot or a profile. A JSON patch does not name its kind.
-const GARDENER_FIELDS: &[&str] = &[
-    "accessRestrictions",
-    "addons",
-    "bastion",
-    "caBundle",
-    "cloudProfile",
-    "cloudProfileName",
-    "controlPlane",
-    "credentialsBindingName",
-    "dns",
-    "exposureClassName",
-    "extensions",
-    "hibernation",
-    "kubernetes",
-    "machineCapabilities",
-    "machineImages",
-    "machineTypes",
-    "maintenance",
-    "monitoring",
-    "networking",
-    "parent",
-    "provider",
-    "providerConfig",
-    "purpose",
-    "region",
-    "regions",
-    "secretBindingName",
-    "seedName",
-    "seedSelector",
-    "systemComponents",
-    "volumeTypes",
-];
 /// The fields below `spec` that other kinds commonly have too.
 const SHARED_FIELDS: &[&str] = &[
     "limits",
@@ -157,13 +125,22 @@ fn find_patch_target(text: &str) -> Option<PatchTarget> {
     let targets = operations.map(|operation| {
         let mut steps = string_at(operation, "/path").split('/').skip(1);
         match (steps.next(), steps.next()) {
-            (Some("spec"), Some(name)) if GARDENER_FIELDS.contains(&name) => PatchTarget::Gardener,
             (Some("spec"), Some(name)) if SHARED_FIELDS.contains(&name) => PatchTarget::AnyKind,
+            (Some("spec"), Some(name)) if is_gardener_field(name) => PatchTarget::Gardener,
             (Some("spec"), None) | (Some("metadata"), _) => PatchTarget::AnyKind,
             _ => PatchTarget::OtherKind,
         }
     });
     targets.max()
+}
+
+/// Whether a Shoot or a profile has this field below `spec`. A JSON patch does not name its kind.
+fn is_gardener_field(name: &str) -> bool {
+    let roots = ObjectKind::ALL
+        .iter()
+        .filter_map(|kind| schema::root(kind.as_str()));
+    let mut specs = roots.filter_map(|root| root.at(&["spec"]));
+    specs.any(|spec| spec.field(name).is_some())
 }
 
 /// Returns whether a Gardener object lacks a field that every complete object of its kind has.
