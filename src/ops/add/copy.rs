@@ -19,7 +19,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
-use crate::ops::editing::{find_node, find_version, locate_entry};
+use crate::ops::editing::{find_version, locate_entry};
 
 const CLASSIFICATION: &str = "classification";
 const LIFECYCLE: &str = "lifecycle";
@@ -73,7 +73,7 @@ impl<'a> VersionCopier<'a> {
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
     pub(crate) fn is_provider_unsupported(&self) -> bool {
-        let has_part = find_node(self.item, &"spec.providerConfig".into()).is_some();
+        let has_part = self.item.find_node(&"spec.providerConfig".into()).is_some();
         self.request.entry.what == EntryKind::ImageVersion && has_part && self.extension.is_none()
     }
 
@@ -136,8 +136,8 @@ impl<'a> VersionCopier<'a> {
 
     fn add_to_spec(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
         let template = locate_entry(self.spec, self.request.template())?;
-        let (list, path) = (find_node(self.item, &template.list)?, template.path());
-        let copy = self.copy_spec_entry(&path, find_node(self.item, &path)?)?;
+        let (list, path) = (self.item.find_node(&template.list)?, template.path());
+        let copy = self.copy_spec_entry(&path, self.item.find_node(&path)?)?;
         let index = insertion_index(&template.names, self.request.entry.name);
         editor.insert_copies(&template.list, list, index, vec![copy])
     }

@@ -18,7 +18,7 @@ use crate::base::source::Place;
 use crate::edit::{Fragment, ObjectEditor};
 use crate::ops::assessment::Assessment;
 use crate::ops::editing::{
-    AssessmentStorage, EditError, EditedFiles, expiration_date, find_node, locate_entry,
+    AssessmentStorage, EditError, EditedFiles, expiration_date, locate_entry,
 };
 use crate::ops::retire::build_stages;
 
@@ -180,6 +180,6 @@ fn classify_as_supported(
         stages.insert(index, (supported.as_str(), Some(now)));
         ("lifecycle", build_stages(stages))
     };
-    let map = find_node(item, &path)?;
+    let map = item.find_node(&path)?;
     editor.set(&path, map, field, value, ("version", false))
 }

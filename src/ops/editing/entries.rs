@@ -1,12 +1,10 @@
 //! Locates the entries of a profile.
 
-use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::yaml::NodeId;
 
 /// The position of an entry in its list.
 pub(in crate::ops) struct EntryLocation<'t> {
@@ -54,11 +52,6 @@ pub(in crate::ops) fn locate_entry<'t>(
         }
         EntryKind::MachineImage | EntryKind::VolumeType => None,
     }
-}
-
-/// Returns the node at a path of the object.
-pub(in crate::ops) fn find_node(item: &DecodedObject<'_>, path: &FieldPath) -> Option<NodeId> {
-    item.find_node(path)
 }
 
 /// Looks up the version that `entry` refers to.

@@ -16,7 +16,6 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
-use crate::ops::editing::find_node;
 
 /// Applies the version merges of the selected suggestions. `current` is the text to edit
 /// if the earlier steps changed nothing.
@@ -66,7 +65,7 @@ fn apply_suggestion(
     let sections = [ImageSection::Core, ImageSection::Provider];
     for merge in &suggestion.united {
         for section in sections {
-            let images = find_node(item, &section.path())?;
+            let images = item.find_node(&section.path())?;
             let dropped = merge_in_section(&mut editor, images, merge, capability, section)?;
             if section == ImageSection::Core {
                 lost.extend(dropped);

@@ -26,7 +26,6 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::azure::NETWORKING;
 use crate::gardener::provider::config::ArchitectureAt;
-use crate::ops::editing::find_node;
 
 /// The state of one profile's migration.
 pub(super) struct ProfileMigrator<'a> {
@@ -288,7 +287,7 @@ impl<'a> ProfileMigrator<'a> {
         let (mut flavors, tree) = (BTreeMap::new(), editor.layout.tree);
         let images_path = FieldPath::from("spec.providerConfig.machineImages");
         let part = self.extension.and_then(|extension| extension.part.as_ref());
-        let (Some(part), Some(list)) = (part, find_node(self.item, &images_path)) else {
+        let (Some(part), Some(list)) = (part, self.item.find_node(&images_path)) else {
             return Some(flavors);
         };
         for (index, (image, node)) in part.config.images.iter().zip(tree.items(list)).enumerate() {

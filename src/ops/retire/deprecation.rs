@@ -9,7 +9,7 @@ use crate::base::model::lifecycle::{Classification, classification_rank};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::edit::{Fragment, FragmentEntry, ObjectEditor, block_list};
-use crate::ops::editing::{expiration_date, find_node, find_version, locate_entry};
+use crate::ops::editing::{expiration_date, find_version, locate_entry};
 
 /// Whether a machine type has `usable: false`.
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {
@@ -40,7 +40,7 @@ pub(super) fn deprecate_entry(
     let mut editor = ObjectEditor::new(item)?;
     if entry.what == EntryKind::MachineType {
         let path = locate_entry(spec, entry)?.path();
-        let (map, value) = (find_node(item, &path)?, Fragment::Flow(json!(false)));
+        let (map, value) = (item.find_node(&path)?, Fragment::Flow(json!(false)));
         editor.set(&path, map, "usable", value, ("name", false))?;
     } else {
         deprecate_version(&mut editor, item, entry, Some(date), now)?;
@@ -58,7 +58,7 @@ pub(crate) fn deprecate_version(
 ) -> Option<()> {
     let spec = item.body.profile()?;
     let path = locate_entry(spec, entry)?.path();
-    let (map, version) = (find_node(item, &path)?, find_version(spec, entry)?);
+    let (map, version) = (item.find_node(&path)?, find_version(spec, entry)?);
     let mut set = |name, value, after| editor.set(&path, map, name, value, (after, false));
     if uses_lifecycle(spec, entry, version) {
         let stages = retirement_stages(version, date.or(expiration_date(version)), now);

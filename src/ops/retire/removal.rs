@@ -9,7 +9,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::edit::{ObjectEditor, finish_all};
 use crate::gardener::provider::Provider;
-use crate::ops::editing::{EntryLocation, find_node, locate_entry};
+use crate::ops::editing::{EntryLocation, locate_entry};
 
 /// The removal of an entry from objects.
 #[derive(Debug)]
@@ -72,7 +72,7 @@ fn remove_items(
     indices: &[usize],
 ) -> Option<()> {
     let tree = &item.document.tree;
-    let node = find_node(item, list)?;
+    let node = item.find_node(list)?;
     let items = tree.items(node);
     if indices.is_empty() || items.len() > indices.len() {
         for index in indices.iter().rev() {
@@ -86,11 +86,11 @@ fn remove_items(
     if let Some(index) = map.steps().last()?.position() {
         return remove_items(editor, item, &map.parent()?, &[index]);
     }
-    let is_alone = tree.entries(find_node(item, &map)?).len() == 1;
+    let is_alone = tree.entries(item.find_node(&map)?).len() == 1;
     let (map, name) = if is_alone && map.last_name() == "kubernetes" {
         (map.parent()?, map.last_name())
     } else {
         (map.clone(), list.last_name())
     };
-    editor.remove(&map, find_node(item, &map)?, name)
+    editor.remove(&map, item.find_node(&map)?, name)
 }

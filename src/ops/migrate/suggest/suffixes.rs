@@ -8,7 +8,6 @@ use crate::analysis::messages::{quoted, quoted_list};
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits;
-use crate::ops::editing::find_node;
 use crate::ops::migrate::CapabilitySpec;
 
 /// The fields that a merge combines.
@@ -190,7 +189,7 @@ impl ImageVersions<'_> {
     fn conflicting_field(&self, left: usize, right: usize) -> Option<String> {
         let (item, tree) = (self.context.item, &self.context.item.document.tree);
         let image = FieldPath::from("spec.machineImages").index(self.index);
-        let versions = tree.items(find_node(item, &image.field("versions"))?);
+        let versions = tree.items(item.find_node(&image.field("versions"))?);
         let left = tree.to_json(*versions.get(left)?);
         let right = tree.to_json(*versions.get(right)?);
         let mut names = left.as_object()?.keys().chain(right.as_object()?.keys());
