@@ -18,4 +18,5 @@ spec:
   - {name: retired, cpu: "4", gpu: "0", memory: 1Mi, usable: false}
   - {name: t3.nano, cpu: "2", gpu: "0", memory: 512Mi}
   - {name: u-24tb1.metal, cpu: "448", gpu: "0", memory: 24Ti}
+  - {name: signed, cpu: "4", gpu: "0", memory: "+16"}
   regions: [{name: eu}]
