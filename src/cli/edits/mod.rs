@@ -326,8 +326,8 @@ impl EditCommand {
             SourceEditError::SideEffect {
                 is_selected: false, ..
             } => {
-                "select every landscape that shares the source: omit --landscape, and pass the \
-                 paths of all of them or no path. Otherwise make the edit by hand"
+                "to edit every landscape that shares the source, omit --landscape and the paths; \
+                 otherwise make the edit by hand"
             }
             SourceEditError::SideEffect { .. } if self.edit_all => {
                 "if --profile excludes a profile that shares the source, omit it; otherwise make \

@@ -35,7 +35,7 @@ const CODES: &[CodeDescription] = &[
     ),
     row(
         "check/dry-run-accepted",
-        "The API server accepts an object with a warning, or although cpcap expected a rejection.",
+        "The API server returns a warning for an object, or accepts one that cpcap expected it to reject.",
         "The server's answer counts, unless the error depends on another object of the change.",
     ),
     row(

@@ -11,7 +11,7 @@ use crate::sources::landscapes::content::{parse_documents, string_at};
 use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::repository::{FileTree, is_manifest_name};
 
-/// The manual calls every export this, so on its own it does not stand for a landscape `live`.
+/// The manual's name for any export, so it does not imply a landscape named `live`.
 const GENERIC_FILE: &str = "live.yaml";
 /// The words that may accompany the name of a landscape, as in `shoots-dev.yaml`.
 const GENERIC_WORDS: [&str; 6] = [

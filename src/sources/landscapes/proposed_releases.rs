@@ -1,4 +1,5 @@
-//! Finds the charts whose objects depend on the name or namespace of the release, which no file tells `init`.
+//! Finds the charts whose objects depend on the name or namespace of the release.
+//! The repository records neither, so `init` has to guess them.
 
 use std::collections::BTreeSet;
 

@@ -27,7 +27,7 @@ pub(crate) fn report(
     );
     let written = field.value_in(shoot.cursor());
     let help = if written.is_set() {
-        "compare it with the live Shoot, or supply the live objects with `--stored FILE`"
+        "compare it with the live Shoot, or pass an export of that Shoot with `--stored FILE`"
     } else {
         "if it is not, keep the field in the manifest"
     };

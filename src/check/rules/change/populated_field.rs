@@ -49,7 +49,10 @@ pub(crate) fn report_replacement(
     );
     let report = FindingBuilder::new(field.value_in(shoot.cursor()).at(), field.path, message)
         .error(ErrorType::Invalid)
-        .help("remove the field. If the live Shoot already has this value, pass `--stored FILE`");
+        .help(
+            "remove the field. If the live Shoot already has this value, pass an export of it \
+             with `--stored FILE`",
+        );
     RULE.reporter_of(shoot, out).report(report);
 }
 

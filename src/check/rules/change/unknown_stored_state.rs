@@ -80,7 +80,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
         );
         RULE.reporter_of(new, findings).report(
             report.help(
-                "remove this version's entry, or supply the live objects with `--stored FILE`",
+                "remove this version's entry, or pass an export of the live profile with `--stored FILE`",
             ),
         );
     }
@@ -93,7 +93,7 @@ pub(crate) fn report_dependency(
     span: Span,
     out: &mut Vec<Finding>,
 ) {
-    const EXPORT: &str = "supply the live objects with `--stored FILE`";
+    const EXPORT: &str = "pass an export of the live Shoot with `--stored FILE`";
     let (field, message, help): (FieldPath, _, _) = match dependency {
         StoredDependency::AdoptedValue(field) => (
             field.path.into(),
@@ -109,7 +109,8 @@ pub(crate) fn report_dependency(
             "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set \
              it before the manifest did"
                 .to_owned(),
-            format!("{EXPORT}, exported with `--show-managed-fields`"),
+            "export the live Shoot with `--show-managed-fields`, and pass it with `--stored FILE`"
+                .to_owned(),
         ),
         StoredDependency::NodeMask { max_pods } => (
             "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize".into(),
@@ -148,7 +149,8 @@ pub(crate) fn report_assumed_version(
         "a Shoot omits a version. If it runs the default of the old profile, {}",
         rejection.message
     );
-    let report = FindingBuilder::for_finding(profile, rejection, message)
-        .help("set the version in the Shoot, or supply the live objects with `--stored FILE`");
+    let report = FindingBuilder::for_finding(profile, rejection, message).help(
+        "set the version in the Shoot, or pass an export of the live Shoot with `--stored FILE`",
+    );
     RULE.reporter_of(profile, out).report(report);
 }

@@ -20,9 +20,7 @@ pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Ve
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     if !totals.tainted.is_empty() {
         let shoots = name_shoots(&Vec::from_iter(totals.tainted.iter().cloned()));
-        clauses.push(format!(
-            "evicts the pods of {shoots} that do not tolerate a new taint"
-        ));
+        clauses.push(format!("adds a taint that can evict pods in {shoots}"));
     }
     let removes = match totals.removed.minimum {
         0 => "may remove",
