@@ -133,6 +133,8 @@ pub(crate) struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
     /// Whether a version that is already listed is made `supported`.
     pub promotes: bool,
+    /// Whether the options may be meant for another profile.
+    pub is_one_of_several: bool,
     pub deprecate_previous: bool,
     /// The expiration date for the deprecated versions.
     pub expiration: Option<Time>,

@@ -51,6 +51,7 @@ impl Promotion<'_> {
         };
         let text = self.edit_text(&deprecations).ok_or_else(uneditable)?;
         self.validate(&text)?;
+        let note = self.check_unused_option()?;
 
         let apply = |text: &str| EditedFiles::new(inputs.sources, [(item.file, text)]);
         let edited = apply(&text);
@@ -76,6 +77,7 @@ impl Promotion<'_> {
             expiration: self.options.expiration,
             deprecation_helps,
             completed_text: text.clone(),
+            artifact_notes: Vec::from_iter(note),
             ..RelatedChanges::default()
         };
         let supported = Classification::Supported.as_str();
@@ -113,8 +115,7 @@ impl Promotion<'_> {
         self.version.classification_at(self.settings.now) == Classification::Preview
     }
 
-    /// Fails if the version is past its preview, if the edited `text` has no changes, or if an
-    /// option would have no effect.
+    /// Fails if the version is past its preview, or if the edited `text` has no changes.
     fn validate(&self, text: &str) -> Result<(), EditError> {
         let profile = messages::describe_object(self.item);
         let entry = entry_title(self.request.entry);
@@ -134,11 +135,25 @@ impl Promotion<'_> {
                 wants_preview: false,
             });
         }
+        Ok(())
+    }
+
+    /// Fails if an option only applies to a new version. Returns a note instead if another profile
+    /// may need it.
+    fn check_unused_option(&self) -> Result<Option<String>, EditError> {
         let option = match (self.options.artifacts, self.request.like) {
-            (None, "") => return Ok(()),
+            (None, "") => return Ok(None),
             (None, _) => "--like",
             (Some(_), _) => "--artifacts",
         };
+        let profile = messages::describe_object(self.item);
+        let entry = entry_title(self.request.entry);
+        if self.options.is_one_of_several {
+            return Ok(Some(format!(
+                "{profile} in {} already lists {entry}, so {option} is not used there",
+                self.item.source.name()
+            )));
+        }
         Err(EditError::OptionNeedsNewVersion {
             profile,
             entry,

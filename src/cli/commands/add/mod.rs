@@ -73,6 +73,7 @@ fn add_to_landscape(
     let options = AddOptions {
         artifacts: artifacts.as_ref(),
         promotes: args.promotes(),
+        is_one_of_several: args.all_profiles,
         deprecate_previous: args.deprecate_previous,
         expiration: args
             .notice
