@@ -326,8 +326,8 @@ impl EditCommand {
             SourceEditError::SideEffect {
                 is_selected: false, ..
             } => {
-                "to edit every landscape that shares the source, omit --landscape and the paths; \
-                 otherwise make the edit by hand"
+                "omit --landscape, and pass a directory of each landscape that shares the source, \
+                 or no path if all do; otherwise make the edit by hand"
             }
             SourceEditError::SideEffect { .. } if self.edit_all => {
                 "if --profile excludes a profile that shares the source, omit it; otherwise make \
