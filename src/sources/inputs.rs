@@ -135,6 +135,25 @@ pub(crate) fn find_files(
     }
 }
 
+/// Searches directories as [`collect_inputs`] does, but for the files that `is_wanted` selects.
+/// Returns the display name and the absolute path of each.
+pub(crate) fn search_directories(
+    paths: &[PathBuf],
+    is_wanted: fn(&Path, &Path) -> bool,
+    options: &InputArgs,
+    exclude: &Gitignore,
+    cwd: &Path,
+) -> Vec<(String, PathBuf)> {
+    let mut search = FileSearch {
+        is_wanted,
+        ..FileSearch::new(options.no_ignore, exclude)
+    };
+    for path in paths.iter().filter(|path| cwd.join(path).is_dir()) {
+        search.add_directory(&cwd.join(path), path);
+    }
+    search.files.into_keys().collect()
+}
+
 const GIT_FILES: [&str; 5] = [".git", ".gitattributes", ".gitignore", ".gitkeep", ".keep"];
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
     load it with `file()` or `templatefile()`, and pass that file to cpcap, or pass the rendered \

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -57,7 +58,9 @@ pub(super) fn report_version_changes<'a>(
             if is_edited || kept.contains(field.path().steps()) {
                 continue;
             }
-            if field.is_partial() {
+            if export.is_some() && has_placeholder(manifest.source, field.version.span) {
+                version_drift::report_placeholder(manifest, field, stored, &mut result.findings);
+            } else if field.is_partial() {
                 implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
                 if let Some(resolved) = new
                     .get(field)

@@ -481,6 +481,9 @@ impl<'a> SourceEditor<'a, '_> {
         let inputs = input_files(source, sources).into_iter();
         let location = match (origin, inputs.min_by_key(|file| self.count_users(*file))) {
             (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
+            (None, Some(file)) if sources.get(file).path() == source.path() => {
+                format!("{} or the `variables` of its landscape", source.name())
+            }
             (None, Some(file)) => sources.get(file).name().to_owned(),
             (None, None) => "its source".to_owned(),
         };

@@ -162,7 +162,7 @@ fn read_documents(text: &str) -> Vec<YamlDocument<'_>> {
 }
 
 /// Whether every document is a Kubernetes object, and one of them is validated.
-fn has_only_objects(text: &str) -> bool {
+pub(super) fn has_only_objects(text: &str) -> bool {
     let documents = read_documents(text);
     let contents = documents
         .iter()

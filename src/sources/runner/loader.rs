@@ -12,7 +12,9 @@ use crate::base::source::{FileId, Sources};
 use crate::host::paths::{matches_patterns, normalize_path};
 use crate::host::{CliError, CliResult, Io, memory};
 use crate::sources::inputs::{STANDARD_INPUT, UnreadablePath};
-use crate::sources::landscapes::{LandscapeManifests, select_landscapes};
+use crate::sources::landscapes::{
+    LandscapeManifests, select_landscapes, warn_about_unread_templates,
+};
 use crate::sources::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::sources::reader::InputReader;
 use crate::sources::repository::FileTree;
@@ -95,6 +97,10 @@ impl<'a> Loader<'a> {
                 // Stored objects are enough, so the current directory needs no manifests.
                 if is_default && !self.reader.exports().is_empty() {
                     loaded.failures.retain(|failure| failure.path != ".");
+                }
+                // Otherwise the absence of findings would suggest that no stored object has drifted.
+                if request.validates_files && !self.reader.exports().is_empty() {
+                    warn_about_unread_templates(&self.reader, &paths, io);
                 }
                 vec![loaded]
             }

@@ -68,6 +68,34 @@ pub(crate) fn report_actual(
     RULE.reporter_of(shoot, out).report(report);
 }
 
+/// Reports a version that cannot be compared with the `stored` one, because the deployer supplies it.
+pub(crate) fn report_placeholder(
+    shoot: &DecodedObject<'_>,
+    field: &VersionField<'_>,
+    stored: &VersionField<'_>,
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "the live Shoot runs version {} of {field}, and cpcap cannot tell whether the placeholder \
+         {} has that value",
+        quoted(*stored.version),
+        quoted(*field.version)
+    );
+    let mut report = FindingBuilder::new(field.version.span, field.path(), message)
+        .help("give the placeholder a value in the `variables` of a landscape in .cpcap.yaml");
+    // A finding with a value counts as likely drift.
+    if find_default(*field.version).is_some_and(|default| default != *stored.version) {
+        report = report.value(*stored.version);
+    }
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Returns the default in `${NAME:=default}` or `${NAME:-default}`.
+fn find_default(placeholder: &str) -> Option<&str> {
+    let inner = placeholder.strip_prefix("${")?.strip_suffix('}')?;
+    inner.split_once(':')?.1.strip_prefix(['=', '-'])
+}
+
 /// Reports a manifest whose drift is unknown, so that the absence of findings means there is none.
 pub(crate) fn report_unmatched(
     shoot: &UnmatchedShoot<'_>,
