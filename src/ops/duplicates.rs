@@ -110,10 +110,10 @@ impl Duplicates {
         changed: &DefinitionsByKey<'_>,
         sources: &Sources,
     ) {
-        let mut copies = objects.all().into_iter().filter(|copy| is_stored(copy));
-        let found = copies.find_map(|copy| {
+        let mut exports = ExportFiles::default();
+        let found = objects.all().into_iter().find_map(|copy| {
             let item = changed.get(&copy.key())?[0];
-            is_export(copy.text.as_bytes()).then_some((item, copy))
+            (exports.is_stored(copy) && exports.contains(copy)).then_some((item, copy))
         });
         if let Some((item, copy)) = found {
             let duplicate = Duplicate {
@@ -367,7 +367,7 @@ fn find_name(file: FileId, name: &str, sources: &Sources) -> Place {
 
 /// Groups the objects that are applied under a known name.
 fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> DefinitionsByKey<'a> {
-    let mut groups = DefinitionsByKey::new();
+    let (mut groups, mut exports) = (DefinitionsByKey::new(), ExportFiles::default());
     for item in landscape.all() {
         let (_, namespace, name) = item.key();
         let is_templated = [namespace, name]
@@ -375,7 +375,7 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
             .any(|text| text.contains(['{', '$', '<']));
         if !(name.is_empty()
             || is_templated
-            || is_stored(item)
+            || exports.is_stored(item)
             || item.hides_key()
             || item.source.embedding.is_some()
             || sources
@@ -389,11 +389,22 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
     groups
 }
 
-/// A `uid` alone may be left over in a manifest, so it counts only in an export.
-fn is_stored(item: &DecodedObject<'_>) -> bool {
-    let metadata = item.cursor().field("metadata");
-    metadata.field("resourceVersion").is_set()
-        || metadata.field("uid").is_set() && is_export(item.text.as_bytes())
+/// Caches whether each file is an export, because the test can scan the whole file.
+#[derive(Default)]
+struct ExportFiles(BTreeMap<FileId, bool>);
+
+impl ExportFiles {
+    fn contains(&mut self, item: &DecodedObject<'_>) -> bool {
+        let entry = self.0.entry(item.file);
+        *entry.or_insert_with(|| is_export(item.text.as_bytes()))
+    }
+
+    /// A `uid` alone may be left over in a manifest, so it counts only in an export.
+    fn is_stored(&mut self, item: &DecodedObject<'_>) -> bool {
+        let metadata = item.cursor().field("metadata");
+        metadata.field("resourceVersion").is_set()
+            || metadata.field("uid").is_set() && self.contains(item)
+    }
 }
 
 fn count_variants(items: &[&DecodedObject<'_>]) -> usize {
