@@ -147,14 +147,18 @@ impl ManifestLoader<'_> {
 
     /// The answer is the same for both revisions, so that no object seems to be added or removed.
     pub(crate) fn is_plain_template(&self, path: &str) -> bool {
-        let output = path.rsplit_once('.').map_or(path, |(stem, _)| stem);
         let is_plain = |tree: &FileTree| {
-            // If the output is committed, that is checked instead.
-            let has_output = tree.contains(output) || tree.contains(&format!("{output}.yaml"));
-            !has_output && (!tree.contains(path) || has_only_objects(&tree.read_lossy(path)))
+            !has_output(path, |output| tree.contains(output))
+                && (!tree.contains(path) || has_only_objects(&tree.read_lossy(path)))
         };
         is_text_template(path) && is_plain(self.head) && self.base.is_none_or(is_plain)
     }
+}
+
+/// Whether the output of a template is beside it. That file is then checked instead.
+pub(super) fn has_output(template: &str, exists: impl Fn(&str) -> bool) -> bool {
+    let output = template.rsplit_once('.').map_or(template, |(stem, _)| stem);
+    exists(output) || exists(&format!("{output}.yaml"))
 }
 
 fn read_documents(text: &str) -> Vec<YamlDocument<'_>> {

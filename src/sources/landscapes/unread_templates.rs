@@ -7,7 +7,7 @@ use crate::host::Io;
 use crate::host::paths::normalize_path;
 use crate::sources::inputs::{read_path, search_directories};
 use crate::sources::landscapes::inventory::is_text_template;
-use crate::sources::landscapes::placeholders::has_only_objects;
+use crate::sources::landscapes::placeholders::{has_only_objects, has_output};
 use crate::sources::reader::InputReader;
 
 const MAX_LISTED: usize = 3;
@@ -35,10 +35,9 @@ pub(crate) fn warn_about_unread_templates(
     }
 }
 
-/// If the output of a template is beside it, that is read instead.
 fn is_candidate(_root: &Path, path: &Path) -> bool {
-    is_text_template(&path.to_string_lossy())
+    let name = path.to_string_lossy();
+    is_text_template(&name)
         && path.symlink_metadata().is_ok_and(|file| file.is_file())
-        && !path.with_extension("").exists()
-        && !path.with_extension("yaml").exists()
+        && !has_output(&name, |output| Path::new(output).exists())
 }
