@@ -111,10 +111,10 @@ pub(crate) fn report_unmatched(
     let message = format!("{reason}, so their versions were not compared");
     let namespace = manifest.cursor().field("metadata").field("namespace");
     // Helm supplies `default`, so that value has no line in the source.
-    let (span, field) = match (namespace.node(), manifest.object.namespace()) {
-        (None, _) | (_, "default") => (manifest.name_at().span, "metadata.name"),
-        _ if lacks_name(manifest) => (manifest.name_at().span, "metadata.name"),
-        _ => (namespace.span(), "metadata.namespace"),
+    let is_written = namespace.node().is_some() && manifest.object.namespace() != "default";
+    let (span, field) = match is_written && !lacks_name(manifest) {
+        true => (namespace.span(), "metadata.namespace"),
+        false => (manifest.name_at().span, "metadata.name"),
     };
     let report = FindingBuilder::new(span, field, message).help(advise_key(manifest, sources));
     RULE.reporter_of(manifest, out).report(report);
