@@ -1,5 +1,5 @@
 //! Finds the charts whose objects depend on the name or namespace of the release.
-//! The repository records neither, so `init` has to guess them.
+//! The repository records neither, so `init` guesses the name and asks for the namespace.
 
 use std::collections::BTreeSet;
 

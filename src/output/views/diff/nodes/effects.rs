@@ -200,7 +200,7 @@ pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (EntryMa
         NodeAction::Unknown => format!("may replace {count}"),
         NodeAction::None if change.evicts_pods => {
             format!(
-                "restarts kubelet, and evicts the pods on {count} that do not tolerate the new `NoExecute` taint"
+                "restarts kubelet, and adds a `NoExecute` taint to {count}, which evicts pods that do not tolerate it"
             )
         }
         NodeAction::None => "restarts kubelet".to_owned(),
